@@ -1,5 +1,13 @@
 # The schema of the framework language. It is published as JSON, without x-key-groups.
-# docs/changing.md explains the other x- keywords.
+# The editor makes a form field of each key that has a title. These keywords shape it:
+#   x-names    what the options refer to, such as [agencies, posts]; the form shows names, never ids
+#   x-options  the usual values of an open-ended list, offered with those that the policy already uses
+#   x-words    the value comes from an open-ended list of terms, and is spelled with plain hyphens and spaces
+#   x-first    the field is shown initially; the others are under "More settings"
+#   x-example  the hint below the field, where users write the value differently from the YAML
+#   x-kind     the label of the variant that this key selects; a chain of "if" becomes one question
+#   x-asks     the label of that question; the default is "What type is it?"
+#   x-flat     the variants' fields are shown as one list, with no such question
 $schema: https://json-schema.org/draft/2020-12/schema
 title: A framework
 description: One version of a safeguarding partnership's policy. Every value is read as text and is never converted to another

@@ -28,6 +28,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Measures the rule coverage and mutation score of the bundled frameworks' examples.
  *
+ * <p>A rule is covered if one of its examples fails when the rule is removed. This is required of a
+ * rule that {@code register/rules.csv} says must be enforced or calculated, in topics A to C or E to
+ * P, if its evidence is {@code enforced} and names an example. {@code register/open.txt} lists the
+ * exceptions.
+ *
+ * <p>The examples must also detect 85% of mutations, such as a limit shifted by one or a wider
+ * quorum. Parts that have {@code replaced by} are not mutated.
+ *
  * <p>By default a seeded sample of positions is mutated. {@code -Dcandour.proof=whole} mutates
  * every position, prints coverage by topic and kind, and lists the gaps. Setting {@code
  * -Dcandour.proof.of=} to a partnership's code limits the run to that partnership.

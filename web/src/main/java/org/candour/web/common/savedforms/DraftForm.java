@@ -20,6 +20,26 @@ import org.jsoup.nodes.Element;
  * A rendered form that saves drafts: one with a long-text control, unless its template says
  * otherwise.
  *
+ * <p>{@code static/drafts.js} saves 1.5 seconds after the last keystroke and before leaving the
+ * page, even after the session has timed out. Without JavaScript there is a "Save draft" button. A
+ * refused or previewed form is saved too. Forms that upload files, and sandboxes, have no drafts.
+ *
+ * <p>A draft holds only what its author changed. It is hidden if they lose access to the case, or
+ * to any case on the meeting's agenda that they could open. It is not encrypted for one browser, so
+ * that it follows its author and erasure can reach it. A user keeps their newest 100, for 30 days.
+ *
+ * <p>The settings of {@code #postForm} are:
+ *
+ * <ul>
+ *   <li>{@code 'draft': false} saves no draft.
+ *   <li>{@code 'draft': 'section'} names the hidden fields that tell this form from others at its
+ *       URL. The default is those in {@code edits}, or else all but the known version fields.
+ *   <li>{@code 'saves': true} omits the button, for a form with a Save command of its own. To place
+ *       the button yourself and show it to everyone, call {@code #saveDraftButton()}.
+ * </ul>
+ *
+ * <p>{@code FormFlow.keepingDraft} and {@code FormFlow.endingDraft} override when it is deleted.
+ *
  * @param idPrefix the start of the id of each of its drafts
  */
 record DraftForm(EditForm form, String idPrefix) {
