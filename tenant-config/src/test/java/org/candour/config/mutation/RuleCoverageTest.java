@@ -29,9 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Measures the rule coverage and mutation score of the bundled frameworks' examples.
  *
  * <p>A rule is covered if one of its examples fails when the rule is removed. This is required of a
- * rule that {@code register/rules.csv} says must be enforced or calculated, in topics A to C or E to
- * P, if its evidence is {@code enforced} and names an example. {@code register/open.txt} lists the
- * exceptions.
+ * rule that {@code register/rules.csv} says must be enforced or calculated, in topics A to C or E
+ * to P, if its evidence is {@code enforced} and names an example. {@code register/open.txt} lists
+ * the exceptions.
  *
  * <p>The examples must also detect 85% of mutations, such as a limit shifted by one or a wider
  * quorum. Parts that have {@code replaced by} are not mutated.
