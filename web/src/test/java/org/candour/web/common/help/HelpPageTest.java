@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +22,10 @@ class HelpPageTest {
     try (Stream<Path> files = Files.list(Path.of("src/main/resources/help"))) {
       return files.map(file -> file.getFileName().toString().replace(".md", "")).toList();
     }
+  }
+
+  private static Document parse(HelpPage page) {
+    return Jsoup.parse(page.content().html());
   }
 
   private static List<String> targets(String topic) {
@@ -42,12 +48,59 @@ class HelpPageTest {
   @ParameterizedTest
   @MethodSource("topics")
   void every_link_and_picture_is_served(String topic) {
-    assertThat(targets(topic))
-        .allMatch(
-            url ->
-                url.startsWith("/help/")
-                    ? HelpPage.of(url.substring("/help/".length())).isPresent()
-                    : url.startsWith("/static/") && HelpPage.class.getResource(url) != null);
+    assertThat(targets(topic)).allMatch(url -> isServed(url, topic));
+  }
+
+  private static boolean isServed(String url, String linkingTopic) {
+    if (url.startsWith("/static/")) {
+      return HelpPage.class.getResource(url) != null;
+    }
+    String[] parts = url.split("#", 2);
+    String topic = parts[0].isEmpty() ? linkingTopic : parts[0].replaceFirst("^/help/", "");
+    return HelpPage.of(topic)
+        .filter(page -> parts.length == 1 || parse(page).getElementById(parts[1]) != null)
+        .isPresent();
+  }
+
+  @ParameterizedTest
+  @MethodSource("topics")
+  void no_two_headings_share_an_anchor(String topic) {
+    assertThat(parse(HelpPage.of(topic).orElseThrow()).select("[id]").eachAttr("id"))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_link_leads_to_a_heading_by_the_anchor_that_github_gives_it() {
+    Document page =
+        parse(
+            HelpPage.render(
+                """
+                ## Sign-off, by the chair's `deputy`
+
+                [Late papers](packs.md#late-papers)
+                """,
+                false));
+
+    assertThat(page.select("h2").attr("id")).isEqualTo("sign-off-by-the-chairs-deputy");
+    assertThat(page.select("a").attr("href")).isEqualTo("/help/packs#late-papers");
+  }
+
+  @Test
+  void a_table_has_column_headers_and_the_style_of_the_design_system() {
+    Document page =
+        parse(
+            HelpPage.render(
+                """
+                | File | Limit |
+                |---|---|
+                | `.pdf` | 60 MB |
+                """,
+                false));
+
+    assertThat(page.select(".govuk-table .govuk-table__header[scope=col]").eachText())
+        .containsExactly("File", "Limit");
+    assertThat(page.select(".govuk-table__cell").eachText()).containsExactly(".pdf", "60 MB");
+    assertThat(page.select("td code").text()).isEqualTo(".pdf");
   }
 
   @ParameterizedTest
