@@ -11,7 +11,10 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.Authority;
 
-/** Decides who holds a post in one review, for a post that a step of the review appoints to. */
+/** Decides who holds a post in one review, for a post that a step of the review appoints to.
+ *
+ * <p>{@code Owner.isHeldBy} is true for the reviewer of any review, so combine it with {@link #admits}.
+ */
 public record ReviewRoles(CaseFile caseFile, ReviewStatus review) {
 
   /** Returns the post that this review appoints to, if any. */
