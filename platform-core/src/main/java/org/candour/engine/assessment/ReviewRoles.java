@@ -11,9 +11,11 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.Authority;
 
-/** Decides who holds a post in one review, for a post that a step of the review appoints to.
+/**
+ * Decides who holds a post in one review, for a post that a step of the review appoints to.
  *
- * <p>{@code Owner.isHeldBy} is true for the reviewer of any review, so combine it with {@link #admits}.
+ * <p>{@code Owner.isHeldBy} is true for the reviewer of any review, so combine it with {@link
+ * #admits}.
  */
 public record ReviewRoles(CaseFile caseFile, ReviewStatus review) {
 

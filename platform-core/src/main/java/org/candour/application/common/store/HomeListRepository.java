@@ -4,7 +4,8 @@ import java.util.Set;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
-/** Tells the home page which of its lists to read. Most are empty for most users on most days.
+/**
+ * Tells the home page which of its lists to read. Most are empty for most users on most days.
  *
  * <p>Give each new list of this kind a {@link HomeList} constant.
  */
