@@ -53,8 +53,8 @@ services:
       SIGN_IN_HOST: ${SIGN_IN_HOST:?Run prepare first}
     ports: ["80:80", "443:443"]
     networks:
-      # The service reaches its issuer here, without leaving the host.
-      web: { aliases: ["${SIGN_IN_HOST}"] }
+      # The service reaches its issuer and its own public URL here, without leaving the host.
+      web: { aliases: ["${PUBLIC_HOST:?Run prepare first}", "${SIGN_IN_HOST}"] }
     volumes:
       - ../nginx:/opt/candour/deploy/nginx:ro
       - ./configure-proxy:/docker-entrypoint.d/90-candour.sh:ro
