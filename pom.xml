@@ -75,6 +75,7 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <mime4j.version>0.8.16</mime4j.version>
     <aws-sdk.version>2.61.7</aws-sdk.version>
+    <jagged.version>1.0.0</jagged.version>
     <httpclient.version>5.7</httpclient.version>
     <jsoup.version>1.24.1</jsoup.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
@@ -394,6 +395,22 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws-sdk.version}</version>
+      </dependency>
+      <!-- Encrypts backups in the age format -->
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-api</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <!-- Webhooks -->
       <dependency>

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.deploy.database.DatabaseLogin;
 
 /**
@@ -11,7 +12,8 @@ import org.candour.deploy.database.DatabaseLogin;
  * ApplicationBridge}. Methods that return an {@code int} return the command's exit code.
  *
  * <p>Calls cross a class loader boundary, so signatures use only JDK types and {@link
- * DatabaseLogin}.
+ * DatabaseLogin}. A {@code storage} parameter holds the settings from {@code
+ * BackupSettings.storage}.
  */
 public interface ApplicationTools extends AutoCloseable {
   /**
@@ -32,32 +34,38 @@ public interface ApplicationTools extends AutoCloseable {
   String connectionUrl(String url, DatabaseLogin owner);
 
   /** Backs up all data to {@code folder} and the keys to {@code keys}. */
-  int backUp(
-      DatabaseLogin login, String folder, Path heads, String keys, Path headsKey, Path filesKey);
+  int backUp(DatabaseLogin login, String folder, String keys, Map<String, String> storage);
 
-  /**
-   * Restores a backup.
-   *
-   * @param mode {@code as-it-was} to restore for the release that made the backup, otherwise empty
-   */
+  /** Restores a backup, with the options as the operator wrote them. */
   int restore(
       DatabaseLogin login,
       String folder,
-      Path heads,
       String keys,
-      Path headsKey,
-      Path filesKey,
-      String mode);
+      Map<String, String> storage,
+      Set<String> options);
+
+  /** Checks a stored backup without a database. */
+  int verifyBackup(Path folder, Map<String, String> storage);
+
+  /** Creates a key file for backups. */
+  int createBackupKey(Path file);
+
+  /** Replaces the files key, or finishes an interrupted replacement. */
+  int replaceFilesKey(DatabaseLogin owner, Path filesKey);
+
+  /** Counts or deletes the files in the bucket that the database does not refer to. */
+  int cleanBucket(DatabaseLogin login, Map<String, String> storage, boolean delete);
 
   /** Writes all of a partnership's data to a file. */
   int exportPartnership(
-      DatabaseLogin owner, String partnership, String file, Path filesKey, Path headsKey);
+      DatabaseLogin owner, String partnership, Path file, Map<String, String> storage);
 
   /** Loads an exported partnership. */
-  int importPartnership(DatabaseLogin owner, String file, Path heads, Path filesKey);
+  int importPartnership(DatabaseLogin owner, Path file, Map<String, String> storage);
 
-  /** Verifies the audit trail of the named partnerships, or of all if none is named. */
-  int verifyPartnerships(DatabaseLogin login, List<String> partnerships, Path heads);
+  /** Verifies the audit trail and files of the named partnerships, or of all if none is named. */
+  int verifyPartnerships(
+      DatabaseLogin login, List<String> partnerships, Map<String, String> storage);
 
   /** Verifies exported files. */
   int verifyFiles(List<String> arguments);

@@ -1,15 +1,19 @@
 package org.candour.deploy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.candour.deploy.database.BackupDatabaseAccount;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.deploy.database.EmbeddedDatabase;
-import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.LastBackup;
 import org.candour.deploy.settings.LauncherSettings;
@@ -21,7 +25,7 @@ import org.candour.deploy.settings.TreeHeadSettings;
  * new directory and can run while the service is up; {@code restore DIR} loads it into an empty
  * data directory or database.
  *
- * <p>Exit codes: 0 on success, 1 if completed but the audit trail is not intact, 2 on failure.
+ * <p>Exit codes: 0 on success, 1 if completed but something is missing or not intact, 2 on failure.
  */
 final class BackupCommand {
   static final String BACKUP = "backup";
@@ -30,22 +34,24 @@ final class BackupCommand {
   /** Given instead of the keys directory to omit the keys. */
   static final String NO_KEYS = "no-keys";
 
-  /** Optional last argument of {@code restore}: restores for the release that made the backup. */
+  /** An option of {@code restore}: restores for the release that made the backup. */
   static final String AS_IT_WAS = "as-it-was";
+
+  private static final Set<String> RESTORE_OPTIONS = Set.of(AS_IT_WAS, "allow-missing-files");
 
   static final int EXIT_FAILURE = 2;
 
   private final LauncherSettings settings;
   private final Installation installation;
-  private final List<String> arguments;
-  private final boolean forOriginalRelease;
+  private final String folder;
+  private final String keys;
 
   private BackupCommand(
-      LauncherSettings settings, Installation installation, List<String> arguments) {
+      LauncherSettings settings, Installation installation, List<String> folders) {
     this.settings = settings;
     this.installation = installation;
-    this.forOriginalRelease = arguments.get(arguments.size() - 1).equals(AS_IT_WAS);
-    this.arguments = forOriginalRelease ? arguments.subList(0, arguments.size() - 1) : arguments;
+    this.folder = folders.get(0);
+    this.keys = folders.size() > 1 ? folders.get(1) : folder.replaceFirst("/+$", "") + "-keys";
   }
 
   /** Returns whether the first argument is {@code backup} or {@code restore}. */
@@ -54,16 +60,25 @@ final class BackupCommand {
   }
 
   static int run(List<String> arguments, LauncherSettings settings) {
-    int maximum = arguments.get(0).equals(RESTORE) && arguments.contains(AS_IT_WAS) ? 4 : 3;
-    if (arguments.size() < maximum - 1 || arguments.size() > maximum) {
+    boolean restores = arguments.get(0).equals(RESTORE);
+    List<String> folders = new ArrayList<>(arguments.subList(1, arguments.size()));
+    Set<String> options = new HashSet<>(folders);
+    options.retainAll(RESTORE_OPTIONS);
+    folders.removeAll(options);
+    if (folders.isEmpty() || folders.size() > 2 || (!restores && !options.isEmpty())) {
       System.err.println(
           "Usage: java -jar candour.jar "
               + arguments.get(0)
-              + " FOLDER [KEYS-FOLDER | no-keys] (the default for KEYS-FOLDER is FOLDER-keys)");
+              + " FOLDER [KEYS-FOLDER | no-keys]"
+              + (restores ? " [as-it-was] [allow-missing-files]" : "")
+              + " (the default for KEYS-FOLDER is FOLDER-keys)");
       return EXIT_FAILURE;
     }
     try {
-      return new BackupCommand(settings, Installation.ofThisJar(), arguments).run();
+      Installation installation = Installation.ofThisJar();
+      BackupCommand command = new BackupCommand(settings, installation, folders);
+      CommandDatabase database = new CommandDatabase(settings, installation);
+      return restores ? command.restore(database, options) : database.read(command::backUp);
     } catch (StartupException e) {
       System.err.println("Nothing was done. " + e.getMessage());
     } catch (ApplicationToolException | IOException e) {
@@ -72,65 +87,63 @@ final class BackupCommand {
     return EXIT_FAILURE;
   }
 
-  private int run() throws StartupException, ApplicationToolException, IOException {
-    boolean backup = arguments.get(0).equals(BACKUP);
-    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
-    if (settings.find("candour.db.url").isPresent()) {
-      String url = "candour.db.url";
-      return runAgainst(
-          new DatabaseLogin(
-              settings.require(url, url),
-              settings.require("candour.db.owner.user", url),
-              settings.require("candour.db.owner.password", url)),
-          folder);
-    }
-    if (backup && !Files.exists(folder.resolve("lock"))) {
+  private int backUp(DatabaseLogin reader, Path home)
+      throws StartupException, ApplicationToolException, IOException {
+    Optional<Duration> maximumAge = BackupSettings.maximumAge(settings);
+    Map<String, String> storage = BackupSettings.storage(settings, home);
+    Path filesKey = FileSettings.keyPath(settings, home);
+    FileSettings.requireNoKeyChange(filesKey);
+    if (!keys.equals(NO_KEYS)
+        && !(Files.exists(TreeHeadSettings.keyPath(settings, home)) && Files.exists(filesKey))) {
       throw new StartupException(
-          "No data directory at "
-              + folder
-              + " holds a database. Set candour.home, or candour.db.url.");
+          "The service's keys are not in "
+              + home
+              + ". Set candour.home as the service has it, or give "
+              + NO_KEYS
+              + " after the folder to back up the data alone.");
     }
-    if (backup && DataDirectory.isRunning(folder)) {
-      try (BackupDatabaseAccount account =
-          BackupDatabaseAccount.create(installation.database(), folder)) {
-        return runAgainst(account.login(), folder);
+    int exitCode =
+        ApplicationBridge.call(installation, tools -> tools.backUp(reader, folder, keys, storage));
+    if (exitCode != 0) {
+      return exitCode;
+    }
+    try {
+      if (Files.isWritable(home)) {
+        new LastBackup(home).record(Instant.now());
       }
-    }
-    // no migration: a backup leaves an earlier release's schema unchanged
-    try (DataDirectory home = DataDirectory.acquire(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home)) {
-      return runAgainst(database.owner(), home.folder());
+      if (maximumAge.isPresent()) {
+        prune(maximumAge.get());
+      }
+      return 0;
+    } catch (IOException | UncheckedIOException e) {
+      System.err.println("The backup is good, but recording it or deleting old ones failed: " + e);
+      return 1;
     }
   }
 
-  private int runAgainst(DatabaseLogin reader, Path home)
-      throws StartupException, ApplicationToolException, IOException {
-    String folder = arguments.get(1);
-    String keys =
-        arguments.size() > 2 ? arguments.get(2) : folder.replaceFirst("/+$", "") + "-keys";
-    Path heads = TreeHeadSettings.folder(settings, home);
-    Path headsKey = TreeHeadSettings.keyPath(settings, home);
-    Path filesKey = FileSettings.keyPath(settings, home);
-    if (arguments.get(0).equals(BACKUP)) {
-      if (!keys.equals(NO_KEYS) && !(Files.exists(headsKey) && Files.exists(filesKey))) {
-        throw new StartupException(
-            "The service's keys are not in "
-                + home
-                + ". Set candour.home as the service has it, or give "
-                + NO_KEYS
-                + " after the folder to back up the data alone.");
-      }
-      int exitCode =
-          ApplicationBridge.call(
-              installation, tools -> tools.backUp(reader, folder, heads, keys, headsKey, filesKey));
-      if (exitCode == 0 && Files.isWritable(home)) {
-        new LastBackup(home).record(Instant.now());
-      }
-      return exitCode;
+  private void prune(Duration maximumAge) throws IOException {
+    Path backup = Path.of(folder).toAbsolutePath().normalize();
+    BackupRetention beside = new BackupRetention(backup.resolve("..").normalize(), ".*");
+    for (Path deleted : beside.retainWithin(maximumAge, backup)) {
+      System.out.println("Deleted " + deleted + ", which was older than candour.backup.keep-days.");
     }
-    String mode = forOriginalRelease ? AS_IT_WAS : "";
-    return ApplicationBridge.call(
-        installation,
-        tools -> tools.restore(reader, folder, heads, keys, headsKey, filesKey, mode));
+  }
+
+  private int restore(CommandDatabase database, Set<String> options)
+      throws StartupException, ApplicationToolException, IOException {
+    SchemaMigrationLauncher.silenceProgress();
+    int exitCode =
+        database.write(
+            (owner, home) -> {
+              Map<String, String> storage = BackupSettings.storage(settings, home);
+              return ApplicationBridge.call(
+                  installation, tools -> tools.restore(owner, folder, keys, storage, options));
+            });
+    if (exitCode != EXIT_FAILURE && database.isExternal()) {
+      System.out.println(
+          "Before starting a node that lacks the owner's password, run its release's migrate"
+              + " command, which grants the runtime user access.");
+    }
+    return exitCode;
   }
 }

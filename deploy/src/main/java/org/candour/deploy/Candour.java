@@ -71,6 +71,9 @@ public final class Candour {
     if (BackupCommand.isRequested(command)) {
       return BackupCommand.run(words, settings);
     }
+    if (StorageCommand.isRequested(command)) {
+      return StorageCommand.run(command, rest, settings);
+    }
     if (command.equals(PolicyFilesCommand.COMMAND)) {
       return PolicyFilesCommand.run(rest, settings);
     }

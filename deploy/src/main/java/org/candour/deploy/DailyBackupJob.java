@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +26,15 @@ final class DailyBackupJob implements AutoCloseable {
   static final String KEPT = "candour.backups.kept";
 
   private static final int DEFAULT = 7;
+  private static final int MAXIMUM = 999;
   private static final long MINUTES = 30;
   private static final String DAY = "\\d{4}-\\d{2}-\\d{2}";
+  private static final String TRUST_STORE = "javax.net.ssl.trustStore";
 
-  private final LauncherSettings settings;
   private final Installation installation;
   private final Path home;
   private final int kept;
+  private final Map<String, String> environment = new HashMap<>();
   private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
           work -> {
@@ -41,18 +46,22 @@ final class DailyBackupJob implements AutoCloseable {
 
   DailyBackupJob(LauncherSettings settings, Installation installation, Path home)
       throws StartupException {
-    this.settings = settings;
     this.installation = installation;
     this.home = home;
     this.kept = kept(settings);
+    // not on the command line, where any user could read the bucket's secret
+    environment.putAll(BackupSettings.storage(settings, home));
+    BackupSettings.maximumAge(settings)
+        .ifPresent(age -> environment.put(BackupSettings.KEEP_DAYS, Long.toString(age.toDays())));
   }
 
   /**
    * Returns how many backups to retain. 0 disables them, and always applies to an external
-   * database.
+   * database. If only an age is set, that alone decides.
    */
   static int kept(LauncherSettings settings) throws StartupException {
-    int set = settings.number(KEPT, DEFAULT, 0, 999);
+    int otherwise = BackupSettings.maximumAge(settings).isPresent() ? MAXIMUM : DEFAULT;
+    int set = settings.number(KEPT, otherwise, 0, MAXIMUM);
     return settings.find("candour.db.url").isPresent() ? 0 : set;
   }
 
@@ -84,7 +93,9 @@ final class DailyBackupJob implements AutoCloseable {
     }
     BackupRetention.remove(folder);
     Files.createDirectories(folder.resolveSibling("."));
-    Process process = new ProcessBuilder(command(folder)).inheritIO().start();
+    ProcessBuilder builder = new ProcessBuilder(command(folder)).inheritIO();
+    builder.environment().putAll(environment);
+    Process process = builder.start();
     running = process;
     if (process.waitFor() == 0) {
       new BackupRetention(home.resolve("backups"), DAY).retainNewest(kept);
@@ -99,8 +110,9 @@ final class DailyBackupJob implements AutoCloseable {
     command.add("-XX:+UseSerialGC");
     command.add("-Xmx512m");
     command.add("-Dcandour.home=" + home);
-    for (String name : List.of("candour.heads.folder", "candour.heads.key", "candour.files.key")) {
-      settings.find(name).ifPresent(value -> command.add("-D" + name + "=" + value));
+    String trustStore = System.getProperty(TRUST_STORE); // for a bucket with a private certificate
+    if (trustStore != null) {
+      command.add("-D" + TRUST_STORE + "=" + trustStore);
     }
     command.add("-jar");
     command.add(installation.folder() + File.separator + "candour.jar");

@@ -4,18 +4,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
-import org.candour.deploy.settings.TreeHeadSettings;
 
 /**
  * The partnership transfer commands. {@code java -jar candour.jar export PARTNERSHIP FILE} writes
  * all of a partnership's data to a file, and {@code import FILE} loads it into another
- * installation. The exit code is 0 on success and 2 on failure.
+ * installation. The exit code is 0 on success, 1 if files are missing and 2 on failure.
  *
  * <p>They are available only on the command line, to those who already have database access, so
  * that a signed-in operator has no route to case data.
@@ -85,17 +86,14 @@ final class PartnershipTransferCommand {
 
   private int call(List<String> arguments, DatabaseLogin owner, Path home)
       throws StartupException, ApplicationToolException, IOException {
-    Path filesKey = FileSettings.keyPath(settings, home);
-    if (arguments.get(0).equals(EXPORT)) {
-      Path headsKey = TreeHeadSettings.keyPath(settings, home);
-      return ApplicationBridge.call(
-          installation,
-          tools ->
-              tools.exportPartnership(
-                  owner, arguments.get(1), arguments.get(2), filesKey, headsKey));
-    }
-    Path heads = TreeHeadSettings.folder(settings, home);
+    FileSettings.requireNoKeyChange(FileSettings.keyPath(settings, home));
+    Map<String, String> storage = BackupSettings.storage(settings, home);
     return ApplicationBridge.call(
-        installation, tools -> tools.importPartnership(owner, arguments.get(1), heads, filesKey));
+        installation,
+        tools ->
+            arguments.get(0).equals(EXPORT)
+                ? tools.exportPartnership(
+                    owner, arguments.get(1), Path.of(arguments.get(2)), storage)
+                : tools.importPartnership(owner, Path.of(arguments.get(1)), storage));
   }
 }

@@ -7,11 +7,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.DiskSpace;
 import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
-import org.candour.deploy.settings.TreeHeadSettings;
 
 /**
  * Backs up an earlier release's data before the schema is migrated, because that is the only way to
@@ -53,23 +53,21 @@ record PreUpgradeBackup(LauncherSettings settings, Path home, int kept) {
     }
     Path all = home.resolve("backups");
     Path copy = all.resolve(NAME + LocalDateTime.now(ZoneId.systemDefault()).format(MOMENT));
+    FileSettings.requireNoKeyChange(FileSettings.keyPath(settings, home));
     int exitCode =
         tools.backUp(
-            owner,
-            copy.toString(),
-            TreeHeadSettings.folder(settings, home),
-            BackupCommand.NO_KEYS,
-            TreeHeadSettings.keyPath(settings, home),
-            FileSettings.keyPath(settings, home));
+            owner, copy.toString(), BackupCommand.NO_KEYS, BackupSettings.storage(settings, home));
     if (exitCode == BackupCommand.EXIT_FAILURE || new DiskSpace(home).isFull()) {
       BackupRetention.remove(copy);
       throw new StartupException(
           "The pre-upgrade backup failed, so nothing was changed. Free disk space in "
               + all
-              + ". Alternatively, take a backup with the previous release and set "
+              + ", or fix the problem reported above. Alternatively, take a backup with the previous release and set "
               + KEPT
               + " to 0.");
     }
-    new BackupRetention(all, NAME + ".*").retainNewest(kept);
+    if (exitCode == 0) {
+      new BackupRetention(all, NAME + ".*").retainNewest(kept);
+    }
   }
 }

@@ -10,14 +10,19 @@ import org.candour.deploy.settings.StartupException;
 
 /** Migrates the schema and updates grants before the server starts. */
 final class SchemaMigrationLauncher {
-  // Silences Flyway's progress messages at startup. Failures are still logged.
+  // Held in a field so that garbage collection does not reset its level.
   private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");
 
   static {
-    FLYWAY_LOG.setLevel(Level.WARNING);
+    silenceProgress();
   }
 
   private SchemaMigrationLauncher() {}
+
+  /** Silences Flyway's progress messages. Failures are still logged. */
+  static void silenceProgress() {
+    FLYWAY_LOG.setLevel(Level.WARNING);
+  }
 
   /**
    * Backs up an earlier release's data, migrates as the schema owner, grants privileges to the

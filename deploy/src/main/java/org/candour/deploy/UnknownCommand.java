@@ -13,12 +13,16 @@ final class UnknownCommand {
   static final String USAGE =
       """
       Usage: java -jar candour.jar [COMMAND]. With no command, starts the service.
+        check                         tries every configured part and says what to fix
         policy ...                    validate, test and propose policy files
         export PARTNERSHIP FILE       export one partnership, to move it to another installation
         import FILE                   import an exported partnership
         backup FOLDER [KEYS-FOLDER]   back up the whole installation
         restore FOLDER [KEYS-FOLDER]  restore a backup
-        verify [PARTNERSHIP | FILE]   verify the audit trail
+        backup-key FILE               create a key that encrypts backups and exports
+        replace-files-key             replace the key that encrypts attachments
+        clean-bucket [delete]         count or delete the bucket's files that a restore left behind
+        verify [PARTNERSHIP | FILE]   verify the audit trail, an exported case or a backup
         migrate                       update the schema of an external database
         add-organisation ...          let an organisation's staff sign in with their work accounts
         recover PARTNERSHIP ...       restore access for a business unit that is locked out
@@ -46,7 +50,7 @@ final class UnknownCommand {
           + String.join(" ", arguments)
           + "\n";
     }
-    return Set.of("start", "migrate", "version", "help").contains(first)
+    return Set.of("start", "check", "migrate", "version", "help").contains(first)
         ? "Nothing was done. “"
             + first
             + "” takes no arguments. Give settings as environment variables or system properties.\n"

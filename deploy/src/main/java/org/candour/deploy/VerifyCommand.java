@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
-import org.candour.deploy.settings.TreeHeadSettings;
 
 /**
  * The {@code java -jar candour.jar verify} command. Checks the integrity of the audit trail of all
- * partnerships, of those named, or of an exported file. The exit code is 0 if it is intact, 1 if
- * not, and 2 if it could not be checked.
+ * partnerships, of those named, of an exported file or of a backup. The exit code is 0 if it is
+ * intact, 1 if not, and 2 if it could not be checked.
  *
  * <p>An external database is read as the runtime user, even while the service runs. The embedded
  * database is started for the check, so the service must not be running on the same data directory.
@@ -35,6 +35,9 @@ final class VerifyCommand {
   static int run(List<String> arguments, LauncherSettings settings) {
     try {
       VerifyCommand check = new VerifyCommand(settings, Installation.ofThisJar());
+      if (arguments.size() == 1 && isBackup(arguments.get(0))) {
+        return check.verifyBackup(Path.of(arguments.get(0)));
+      }
       return arguments.stream().anyMatch(VerifyCommand::isFile)
           ? check.verifyFiles(arguments)
           : check.verifyPartnerships(arguments);
@@ -51,6 +54,21 @@ final class VerifyCommand {
     return argument.startsWith("--") || argument.contains(".") || argument.contains("/");
   }
 
+  private static boolean isBackup(String argument) {
+    boolean cannotBePartnership = isFile(argument) || !argument.matches("[a-z].*");
+    return cannotBePartnership && Files.isDirectory(Path.of(argument));
+  }
+
+  private Path home() {
+    return settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+  }
+
+  private int verifyBackup(Path backup)
+      throws StartupException, ApplicationToolException, IOException {
+    Map<String, String> storage = BackupSettings.storage(settings, home());
+    return ApplicationBridge.call(installation, tools -> tools.verifyBackup(backup, storage));
+  }
+
   private int verifyFiles(List<String> arguments)
       throws StartupException, ApplicationToolException, IOException {
     return ApplicationBridge.call(installation, tools -> tools.verifyFiles(arguments));
@@ -58,12 +76,12 @@ final class VerifyCommand {
 
   private int verifyPartnerships(List<String> wanted)
       throws StartupException, ApplicationToolException, IOException {
-    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+    Path folder = home();
     if (settings.find("candour.db.url").isPresent()) {
       String url = "candour.db.url";
       return read(
           wanted,
-          TreeHeadSettings.folder(settings, folder),
+          folder,
           new DatabaseLogin(
               settings.require(url, url),
               settings.require("candour.db.user", url),
@@ -78,7 +96,7 @@ final class VerifyCommand {
       Map<String, String> access = storage.applicationProperties();
       return read(
           wanted,
-          TreeHeadSettings.folder(settings, home.folder()),
+          home.folder(),
           new DatabaseLogin(
               String.valueOf(access.get("candour.jdbc.url")),
               String.valueOf(access.get("candour.jdbc.user")),
@@ -86,9 +104,10 @@ final class VerifyCommand {
     }
   }
 
-  private int read(List<String> wanted, Path heads, DatabaseLogin login)
+  private int read(List<String> wanted, Path home, DatabaseLogin login)
       throws StartupException, ApplicationToolException, IOException {
+    Map<String, String> storage = BackupSettings.storage(settings, home);
     return ApplicationBridge.call(
-        installation, tools -> tools.verifyPartnerships(login, wanted, heads));
+        installation, tools -> tools.verifyPartnerships(login, wanted, storage));
   }
 }

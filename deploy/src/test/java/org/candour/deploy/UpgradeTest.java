@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.released.Release;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.tools.ApplicationEntryPoint;
 import org.junit.jupiter.api.DisplayName;
@@ -27,8 +29,9 @@ class UpgradeTest {
   @Test
   void needs_a_backup_which_rolls_every_table_back(@TempDir Path home) throws Exception {
     ApplicationTools tools = new ApplicationEntryPoint();
-    PreUpgradeBackup backup =
-        PreUpgradeBackup.fromSettings(new LauncherSettings(new Properties(), Map.of()), home);
+    LauncherSettings settings = new LauncherSettings(new Properties(), Map.of());
+    PreUpgradeBackup backup = PreUpgradeBackup.fromSettings(settings, home);
+    Map<String, String> storage = BackupSettings.storage(settings, home);
     Path heads = home.resolve("heads");
     InstallationFixture.copy(Release.DECEMBER_18.heads(), heads);
     try (TestDatabase database = Release.DECEMBER_18.loadDatabase();
@@ -47,17 +50,15 @@ class UpgradeTest {
       tools.migrate(database.owner(), database.runtime());
       tools.requireMigrated(database.runtime());
       assertThat(tools.outdatedSchemaVersion(database.owner())).isEmpty();
-      assertThat(tools.verifyPartnerships(database.runtime(), List.of("kent"), heads)).isZero();
+      assertThat(tools.verifyPartnerships(database.runtime(), List.of("kent"), storage)).isZero();
 
       int exitCode =
           tools.restore(
               rolledBack.owner(),
               onlyBackup(backups).toString(),
-              heads,
               BackupCommand.NO_KEYS,
-              home.resolve("heads.pem"),
-              home.resolve("files.key"),
-              BackupCommand.AS_IT_WAS);
+              storage,
+              Set.of(BackupCommand.AS_IT_WAS));
       assertThat(exitCode).isZero();
       assertThat(rolledBack.checksums()).isEqualTo(before);
       assertThat(tools.outdatedSchemaVersion(rolledBack.owner())).isEqualTo("9");

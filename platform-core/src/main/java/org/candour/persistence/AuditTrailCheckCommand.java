@@ -6,9 +6,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.FailoverDataSource;
+import org.candour.persistence.s3.S3ChunkStore;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
 import org.candour.persistence.sql.SqlAuditTrailSnapshot;
@@ -33,16 +37,19 @@ public final class AuditTrailCheckCommand {
    */
   public static String run(
       String url, String user, String password, String partnerships, String heads) {
+    TreeHeadDirectory directory = new TreeHeadDirectory(Path.of(heads));
     return Integer.toString(
-        run(url, user, password, partnerships, new TreeHeadDirectory(Path.of(heads)), System.out));
+        run(url, user, password, partnerships, directory, Optional.empty(), System.out));
   }
 
-  static int run(
+  /** Verifies the partnerships together with their files in the bucket. */
+  public static int run(
       String url,
       String user,
       String password,
       String partnerships,
       TreeHeadDirectory heads,
+      Optional<S3ChunkStore> bucket,
       PrintStream to) {
     try (Connection connection = FailoverDataSource.connect(url, user, password)) {
       connection.setAutoCommit(false);
@@ -64,9 +71,11 @@ public final class AuditTrailCheckCommand {
           // would be missing
           ExternalHeadStore headStore = heads.readExternalHeads(partnership);
           connection.rollback();
-          VerificationReport checked = check(sql, new PartnershipId(partnership), headStore);
-          checked.lines().forEach(to::println);
-          worst = Math.max(worst, checked.isIntact() ? Verify.HOLDS : Verify.FAULT);
+          PartnershipId id = new PartnershipId(partnership);
+          VerificationReport checked = check(sql, id, headStore);
+          BucketCheck files =
+              BucketCheck.run(sql, BucketCheck.list(sql, id), bucket, BucketCheck.Copy.NONE);
+          worst = Math.max(worst, print(checked, files, to));
         }
       }
       return worst;
@@ -76,7 +85,25 @@ public final class AuditTrailCheckCommand {
     }
   }
 
-  /** Verifies one partnership in the current transaction. */
+  private static int print(VerificationReport checked, BucketCheck files, PrintStream to) {
+    List<String> lines = new ArrayList<>(checked.lines());
+    files.problems().forEach(problem -> lines.add("  " + problem));
+    if (files.whole() > 0) {
+      lines.add("  " + Plural.count(files.whole(), "file") + " read whole from the bucket.");
+    }
+    int result = Verify.HOLDS;
+    if (!checked.isIntact() || files.foundDamage()) {
+      lines.set(0, checked.of() + ": NOT INTACT.");
+      result = Verify.FAULT;
+    } else if (!files.problems().isEmpty()) {
+      lines.set(0, checked.of() + ": NOT FULLY CHECKED. No violation was found in the database.");
+      result = Verify.UNCHECKED;
+    }
+    lines.forEach(to::println);
+    return result;
+  }
+
+  /** Verifies one partnership in the current transaction, without reading the bucket. */
   public static VerificationReport check(
       Sql sql, PartnershipId partnership, TreeHeadDirectory heads) {
     try {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.Optional;
 import org.candour.proof.Verify;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class ConcurrentVerificationTest {
             DatabaseServer.RUNTIME_PASSWORD,
             ledger.partnership + "," + ledger.partnership,
             ledger.folder,
+            Optional.empty(),
             signsAtEachLine);
     assertEquals(Verify.HOLDS, found, () -> output.toString(UTF_8));
   }

@@ -6,7 +6,6 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,7 +40,8 @@ public class FileStorageProducer {
       FileKeys keys = FileKeys.read(Path.of(config.getValue("candour.files.key", String.class)));
       return new FileStorageConfig(
           keys,
-          setting("store").map(this::bucket),
+          S3ChunkStore.fromSettings(name -> config.getOptionalValue(name, String.class))
+              .map(ChunkStore.class::cast),
           setting("scanner").map(FileStorageProducer::scanner),
           setting("largest")
               .map(megabytes -> Long.parseLong(megabytes) * MEGABYTE)
@@ -67,19 +67,6 @@ public class FileStorageProducer {
 
   private Optional<String> setting(String name) {
     return config.getOptionalValue("candour.files." + name, String.class);
-  }
-
-  private ChunkStore bucket(String address) {
-    URI url = URI.create(address);
-    String region = requiredSetting("store.region");
-    return setting("store.credentials").filter("instance"::equals).isPresent()
-        ? S3ChunkStore.withInstanceRole(url, region)
-        : S3ChunkStore.withKeys(
-            url, region, requiredSetting("store.id"), requiredSetting("store.secret"));
-  }
-
-  private String requiredSetting(String name) {
-    return config.getValue("candour.files." + name, String.class);
   }
 
   private static ClamAvClient scanner(String address) {

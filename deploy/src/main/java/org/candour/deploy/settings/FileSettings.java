@@ -50,20 +50,38 @@ public record FileSettings(Path key, Map<String, String> others) {
     converter.ifPresent(value -> others.put(CONVERTER, value));
     matching(settings, CONVERTER_SECONDS, "[1-9][0-9]?", "a number of seconds from 1 to 99")
         .ifPresent(value -> others.put(CONVERTER_SECONDS, value));
+    others.putAll(bucket(settings));
+    return new FileSettings(key(settings, home), Map.copyOf(others));
+  }
+
+  /** Validates and returns the bucket's settings. Empty if files are stored in the database. */
+  static Map<String, String> bucket(LauncherSettings settings) throws StartupException {
+    Map<String, String> bucket = new HashMap<>();
     Optional<String> store =
         matching(settings, STORE, "https?://[^?# ]+[^/?# ]", "the URL of an S3 bucket");
     if (store.isPresent()) {
-      others.put(STORE, store.get());
+      bucket.put(STORE, store.get());
       String credentials =
           matching(settings, CREDENTIALS, "keys|instance", "keys or instance").orElse("keys");
-      others.put(CREDENTIALS, credentials);
+      bucket.put(CREDENTIALS, credentials);
       for (String part :
           credentials.equals("keys") ? List.of("region", "id", "secret") : List.of("region")) {
         String name = STORE + "." + part;
-        others.put(name, settings.require(name, STORE));
+        bucket.put(name, settings.require(name, STORE));
       }
     }
-    return new FileSettings(key(settings, home), Map.copyOf(others));
+    return bucket;
+  }
+
+  /** Fails while it is not known which of two keys the stored data has. */
+  public static void requireNoKeyChange(Path key) throws StartupException {
+    Path next = Path.of(key + ".next");
+    if (Files.exists(next)) {
+      throw new StartupException(
+          "A change of the files key has not finished. Keep "
+              + next
+              + ", and run replace-files-key again.");
+    }
   }
 
   /** Returns the settings as application properties. */
@@ -93,6 +111,7 @@ public record FileSettings(Path key, Map<String, String> others) {
     boolean named = settings.find(KEY).isPresent();
     home.folder("keys");
     Path file = keyPath(settings, home.folder());
+    requireNoKeyChange(file);
     try {
       if (!named && !Files.exists(file)) {
         generateKey(file);

@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.people.RecoveryService;
 import org.candour.config.cli.PolicyCommand;
@@ -22,10 +23,16 @@ import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.Schema;
 import org.candour.persistence.StandaloneStore;
 import org.candour.persistence.StartupCheck;
+import org.candour.persistence.backup.BackupKeys;
+import org.candour.persistence.backup.BackupVerification;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.persistence.backup.FilesKeyReplacement;
 import org.candour.persistence.backup.PartnershipExport;
 import org.candour.persistence.backup.PartnershipImport;
+import org.candour.persistence.backup.ServiceStorage;
+import org.candour.persistence.backup.UnreferencedFiles;
+import org.candour.proof.TreeHeadDirectory;
 import org.candour.proof.Verify;
 
 /**
@@ -72,45 +79,59 @@ public final class ApplicationEntryPoint implements ApplicationTools {
   }
 
   @Override
-  public int backUp(
-      DatabaseLogin login, String folder, Path heads, String keys, Path headsKey, Path filesKey) {
+  public int backUp(DatabaseLogin login, String folder, String keys, Map<String, String> storage) {
     return Integer.parseInt(
         DatabaseBackup.run(
             login.url(),
             login.user(),
             login.password(),
             folder,
-            heads.toString(),
             keys,
-            headsKey.toString(),
-            filesKey.toString()));
+            ServiceStorage.fromSettings(storage)));
   }
 
   @Override
   public int restore(
       DatabaseLogin login,
       String folder,
-      Path heads,
       String keys,
-      Path headsKey,
-      Path filesKey,
-      String mode) {
+      Map<String, String> storage,
+      Set<String> options) {
     return Integer.parseInt(
         DatabaseRestore.run(
             login.url(),
             login.user(),
             login.password(),
             folder,
-            heads.toString(),
             keys,
-            headsKey.toString(),
-            filesKey.toString(),
-            mode));
+            ServiceStorage.fromSettings(storage),
+            options));
+  }
+
+  @Override
+  public int verifyBackup(Path folder, Map<String, String> storage) {
+    return BackupVerification.run(folder, ServiceStorage.fromSettings(storage));
+  }
+
+  @Override
+  public int createBackupKey(Path file) {
+    return BackupKeys.create(file);
+  }
+
+  @Override
+  public int replaceFilesKey(DatabaseLogin owner, Path filesKey) {
+    return FilesKeyReplacement.run(owner.url(), owner.user(), owner.password(), filesKey);
+  }
+
+  @Override
+  public int cleanBucket(DatabaseLogin login, Map<String, String> storage, boolean delete) {
+    return UnreferencedFiles.run(
+        login.url(), login.user(), login.password(), ServiceStorage.fromSettings(storage), delete);
   }
 
   @Override
   public int exportPartnership(
-      DatabaseLogin owner, String partnership, String file, Path filesKey, Path headsKey) {
+      DatabaseLogin owner, String partnership, Path file, Map<String, String> storage) {
     return Integer.parseInt(
         PartnershipExport.run(
             owner.url(),
@@ -118,31 +139,32 @@ public final class ApplicationEntryPoint implements ApplicationTools {
             owner.password(),
             partnership,
             file,
-            filesKey.toString(),
-            headsKey.toString()));
+            ServiceStorage.fromSettings(storage)));
   }
 
   @Override
-  public int importPartnership(DatabaseLogin owner, String file, Path heads, Path filesKey) {
+  public int importPartnership(DatabaseLogin owner, Path file, Map<String, String> storage) {
     return Integer.parseInt(
         PartnershipImport.run(
             owner.url(),
             owner.user(),
             owner.password(),
             file,
-            heads.toString(),
-            filesKey.toString()));
+            ServiceStorage.fromSettings(storage)));
   }
 
   @Override
-  public int verifyPartnerships(DatabaseLogin login, List<String> partnerships, Path heads) {
-    return Integer.parseInt(
-        AuditTrailCheckCommand.run(
-            login.url(),
-            login.user(),
-            login.password(),
-            String.join(",", partnerships),
-            heads.toString()));
+  public int verifyPartnerships(
+      DatabaseLogin login, List<String> partnerships, Map<String, String> storage) {
+    ServiceStorage outside = ServiceStorage.fromSettings(storage);
+    return AuditTrailCheckCommand.run(
+        login.url(),
+        login.user(),
+        login.password(),
+        String.join(",", partnerships),
+        new TreeHeadDirectory(outside.heads()),
+        outside.bucket(),
+        System.out);
   }
 
   @Override

@@ -44,6 +44,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.backup.PartnershipExport;
 import org.candour.persistence.backup.PartnershipImport;
+import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
 import org.junit.jupiter.api.AfterAll;
@@ -159,9 +160,8 @@ class PartnershipTransferTest {
         owner.user(),
         owner.password(),
         partnership,
-        into.toString(),
-        from.filesKey().toString(),
-        signedBy);
+        into,
+        new ServiceStorage(from.heads(), Path.of(signedBy), from.filesKey()));
   }
 
   /** Runs the import and returns its exit status and output. */
@@ -175,9 +175,8 @@ class PartnershipTransferTest {
               owner.url(),
               owner.user(),
               owner.password(),
-              whole.toString(),
-              to.heads().toString(),
-              to.filesKey().toString())
+              whole,
+              new ServiceStorage(to.heads(), Path.of("none"), to.filesKey()))
           + " "
           + output.toString(StandardCharsets.UTF_8);
     } finally {
@@ -238,7 +237,7 @@ class PartnershipTransferTest {
   @Test
   void says_what_could_not_be_checked_if_its_archive_is_unsigned() throws Exception {
     Path plain = file.resolveSibling("dudley.zip");
-    assertEquals("0", exported("dudley", plain, ""));
+    assertEquals("0", exported("dudley", plain, "no-such-key"));
     String output = imported(plain);
     assertTrue(output.startsWith("0 "), output);
     assertTrue(output.contains("this file is not signed"), output);

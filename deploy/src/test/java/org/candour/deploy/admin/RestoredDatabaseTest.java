@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.StartupCheck;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
 import org.junit.jupiter.api.AfterAll;
@@ -308,7 +310,7 @@ class RestoredDatabaseTest {
 
   private static String backedUp(Path folder, Path keys) throws Exception {
     DatabaseLogin owner = from.database().owner();
-    String filesKey = from.filesKey().toString();
+    ServiceStorage storage = new ServiceStorage(from.heads(), headsKey(from), from.filesKey());
     return outputOf(
         () ->
             DatabaseBackup.run(
@@ -316,10 +318,8 @@ class RestoredDatabaseTest {
                 owner.user(),
                 owner.password(),
                 folder.toString(),
-                from.heads().toString(),
                 keys.toString(),
-                headsKey(from).toString(),
-                filesKey));
+                storage));
   }
 
   private static String restored(Path folder, String copies) throws Exception {
@@ -331,10 +331,10 @@ class RestoredDatabaseTest {
                 owner.user(),
                 owner.password(),
                 folder.toString(),
-                to.heads().toString(),
                 copies,
-                headsKey(to).toString(),
-                to.home().folder().resolve("files.key").toString()));
+                new ServiceStorage(
+                    to.heads(), headsKey(to), to.home().folder().resolve("files.key")),
+                Set.of()));
   }
 
   private static String verified(Path heads) throws Exception {
@@ -457,6 +457,9 @@ class RestoredDatabaseTest {
     Path fewer = tamperedWithManifest("rows/subject.jsonl.gz", "");
     refused("its signature is invalid", fewer);
     assertTrue(restored(fewer, "no-keys").contains("rows of “subject” are missing"));
+    String otherKey = SigningKey.generate().publicKey().line();
+    String late = restored(tamperedWithManifest("heads/kent.keys", otherKey), "no-keys");
+    assertTrue(late.contains("was intact when it was made"), late);
     assertTrue(
         restored(backup, keys.resolve("nowhere").toString())
             .contains("Attachments cannot be decrypted"));

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
@@ -23,6 +24,7 @@ import org.candour.deploy.demo.NoOpFilesAndPacks;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.SigningKey;
 import org.candour.proof.TreeHeadDirectory;
 import org.junit.jupiter.api.DisplayName;
@@ -97,10 +99,8 @@ class BackupBenchmark {
         owner.user(),
         owner.password(),
         folder.toString(),
-        from.home().folder().resolve("heads").toString(),
         "no-keys",
-        key.toString(),
-        from.home().folder().resolve("files.key").toString());
+        storage(from, key));
   }
 
   private static String restore(InstallationFixture to, Path folder, Path key) {
@@ -110,10 +110,14 @@ class BackupBenchmark {
         owner.user(),
         owner.password(),
         folder.toString(),
-        to.home().folder().resolve("heads").toString(),
         "no-keys",
-        key.toString(),
-        to.home().folder().resolve("files.key").toString());
+        storage(to, key),
+        Set.of());
+  }
+
+  private static ServiceStorage storage(InstallationFixture installation, Path key) {
+    return new ServiceStorage(
+        installation.heads(), key, installation.home().folder().resolve("files.key"));
   }
 
   private static void done(String what, Callable<String> work) throws Exception {

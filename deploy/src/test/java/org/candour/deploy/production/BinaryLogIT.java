@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +39,8 @@ import org.candour.persistence.Schema;
 import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.persistence.backup.ServiceStorage;
+import org.candour.proof.SigningKey;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -116,28 +119,33 @@ class BinaryLogIT {
     return written;
   }
 
-  private String backup(BinlogServer from) {
+  private String backup(BinlogServer from) throws IOException {
     return DatabaseBackup.run(
         from.url(),
         BinlogServer.OWNER,
         BinlogServer.PASSWORD,
         folder.resolve("backup").toString(),
-        folder.resolve("heads").toString(),
         "no-keys",
-        "none",
-        "none");
+        storage());
   }
 
-  private String restore(BinlogServer to) {
+  private String restore(BinlogServer to) throws IOException {
     return DatabaseRestore.run(
         to.url(),
         BinlogServer.OWNER,
         BinlogServer.PASSWORD,
         folder.resolve("backup").toString(),
-        folder.resolve("heads").toString(),
         "no-keys",
-        "none",
-        "none");
+        storage(),
+        Set.of());
+  }
+
+  private ServiceStorage storage() throws IOException {
+    Path key = folder.resolve("heads.pem");
+    if (!Files.exists(key)) {
+      Files.writeString(key, SigningKey.generate().pem());
+    }
+    return new ServiceStorage(folder.resolve("heads"), key, folder.resolve("files.key"));
   }
 
   /** Returns the log position recorded in the backup and the log files from there on. */

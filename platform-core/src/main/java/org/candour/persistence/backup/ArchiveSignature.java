@@ -41,6 +41,10 @@ final class ArchiveSignature {
     about.put(SEAL, key.publicKey().id() + " " + key.sign(signedContent(about, files)).hex());
   }
 
+  static boolean isSigned(JsonNode about) {
+    return about.has(SEAL);
+  }
+
   /** Verifies the signature against the audit trail's signing keys. */
   static State of(JsonNode about, Map<String, String> files, List<VerificationKey> keys) {
     String[] seal = about.path(SEAL).asText().split(" ", 2);

@@ -18,15 +18,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.admin.RestoreRepository.Restore;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.BucketCheck;
 import org.candour.persistence.Schema;
+import org.candour.persistence.backup.ServiceKeyFiles.KeyChange;
 import org.candour.persistence.backup.TableCatalogue.Column;
 import org.candour.persistence.jpa.FailoverDataSource;
+import org.candour.persistence.s3.S3ChunkStore;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlRestoreRepository;
 import org.candour.proof.TreeHeadDirectory;
@@ -45,6 +50,9 @@ public final class DatabaseRestore {
   /** The option that skips migration, for rolling back to the release that made the backup. */
   public static final String AS_IT_WAS = "as-it-was";
 
+  /** The option that accepts files which are in neither the backup nor the bucket. */
+  public static final String ALLOW_MISSING_FILES = "allow-missing-files";
+
   /** The first schema version that can record a restore. */
   private static final int RESTORE_TRACKING_SCHEMA = 35;
 
@@ -61,79 +69,133 @@ public final class DatabaseRestore {
   }
 
   /**
-   * Restores the backup and prints the result. The parameters are those of {@link
-   * DatabaseBackup#run}.
+   * Restores the backup and prints the result. The backup, its keys and the bucket are checked
+   * before anything is written.
    *
-   * @return 0 on success, 1 if it was restored but the audit trail was already not intact when
-   *     backed up, 2 on failure
+   * @param keys the directory with copies of the keys, or {@value ServiceKeyFiles#NONE}
+   * @param options any of {@value #AS_IT_WAS} and {@value #ALLOW_MISSING_FILES}
+   * @return 0 on success, 1 if it was restored but files are missing or the audit trail was already
+   *     not intact when backed up, 2 on failure
    */
   public static String run(
       String url,
       String user,
       String password,
       String folder,
-      String heads,
       String keys,
-      String headsKey,
-      String filesKey) {
-    return run(url, user, password, folder, heads, keys, headsKey, filesKey, "");
-  }
-
-  /**
-   * Restores the backup, optionally without migrating.
-   *
-   * @param how {@value #AS_IT_WAS}, or an empty string to migrate the schema
-   */
-  public static String run(
-      String url,
-      String user,
-      String password,
-      String folder,
-      String heads,
-      String keys,
-      String headsKey,
-      String filesKey,
-      String how) {
+      ServiceStorage storage,
+      Set<String> options) {
     PrintStream to = System.out;
     try (Connection connection = FailoverDataSource.connect(url, user, password)) {
-      BackupFolder backup = BackupFolder.open(Path.of(folder));
+      BackupFolder backup = BackupFolder.open(Path.of(folder), storage);
       JsonNode about = backup.metadata();
-      if (about.path("format").asInt() != BackupFolder.FORMAT
-          || about.path("schema").asInt() > Schema.newest(url, user, password)) {
-        throw new ImportException(
-            "This backup was made by a newer release than this one. Restore it with that release.");
+      if (about.path("schema").asInt() > Schema.newest(url, user, password)) {
+        throw BackupFolder.newerRelease();
       }
-      ServiceKeyFiles own = new ServiceKeyFiles(Path.of(headsKey), Path.of(filesKey));
+      ServiceKeyFiles own = storage.keyFiles();
       Optional<Path> copies =
           Optional.of(keys).filter(k -> !k.equals(ServiceKeyFiles.NONE)).map(Path::of);
-      own.check(copies, about.path("keys"));
-      ArchiveSignature.State seal = backup.verifySignature(own.trusted(copies));
-      if (seal == ArchiveSignature.State.BROKEN) {
-        throw new ImportException(
-            "This backup was changed: its signature is invalid. Use another backup.");
-      }
+      Optional<KeyChange> keyChange = own.check(copies, about.path("keys"));
+      boolean signed = backup.verifySignature(own.trusted(copies));
       DatabaseRestore restore = new DatabaseRestore(connection, backup, about);
-      List<String> newer = restore.checkExternalHeads(Path.of(heads));
-      restore.clearDatabase();
-      boolean keepSchema = how.equals(AS_IT_WAS);
-      boolean intact = restore.load(url, user, password, Path.of(heads), keepSchema);
+      List<String> newer = restore.checkExternalHeads(storage.heads());
+      List<String> emptyTables = restore.tablesToDrop();
+      backup.readAll();
+      BackupBucketFiles files = BackupBucketFiles.of(backup);
+      if (!options.contains(ALLOW_MISSING_FILES)) {
+        requireFiles(files, storage);
+      }
+
+      if (storage.bucket().isPresent()) {
+        files.restoreTo(storage.bucket().get());
+      }
+      restore.drop(emptyTables);
+      boolean keepSchema = options.contains(AS_IT_WAS);
+      boolean intact = restore.load(url, user, password, storage.heads(), keepSchema, keyChange);
       if (copies.isPresent()) {
         own.installFrom(copies.get());
       }
-      restore.printSummary(to, intact, newer, heads, keepSchema);
-      if (seal == ArchiveSignature.State.UNKNOWN) {
+      restore.printSummary(to, intact, newer, storage.heads(), keepSchema);
+      if (!signed) {
         to.println(
             "The backup is unsigned, or its signing key is not available, so changes"
                 + " to names and lists in it cannot be detected.");
       }
-      return intact ? EXIT_OK : EXIT_NOT_INTACT;
+      if (keyChange.isPresent()) {
+        to.println("The backup had an earlier files key. Its data now has the current one.");
+      } else if (!Files.exists(storage.filesKey())
+          && about.path("rows").path("attached_file").asLong() > 0) {
+        to.println(
+            "No attachment can be read until the files key is at " + storage.filesKey() + ".");
+      }
+      boolean filesWhole = restore.checkBucket(files, storage.bucket(), to);
+      return intact && filesWhole ? EXIT_OK : EXIT_NOT_INTACT;
     } catch (ImportException e) {
       to.println("Nothing was restored. " + e.getMessage());
     } catch (SQLException | IOException | RuntimeException e) {
-      to.println("Nothing was restored. " + e.getMessage());
+      to.println("Nothing was restored. " + PrivateFiles.describe(e));
       to.println("Fix the problem, then run the same command again.");
     }
     return EXIT_FAILED;
+  }
+
+  private static void requireFiles(BackupBucketFiles files, ServiceStorage storage)
+      throws IOException, ImportException {
+    String otherwise = " To restore everything else, add " + ALLOW_MISSING_FILES + ".";
+    if (storage.bucket().isEmpty() && !files.copied().isEmpty()) {
+      throw new ImportException(
+          "This backup has files from a bucket. Set candour.files.store to the bucket that is to hold them."
+              + otherwise);
+    }
+    List<String> missing = files.missingFrom(storage.bucket());
+    if (!missing.isEmpty()) {
+      throw new ImportException(describeMissing(missing, storage) + otherwise);
+    }
+  }
+
+  static String describeMissing(List<String> paths, ServiceStorage storage) {
+    return Plural.count(paths.size(), "file is", "files are")
+        + (storage.bucket().isPresent()
+            ? " in neither the backup nor the bucket: "
+                + BucketCheck.listed(paths)
+                + " The service may have erased or replaced a file since the backup."
+            : " not in the backup, and candour.files.store is not set.");
+  }
+
+  /** Reads the restored files back from the bucket, and returns whether all are whole. */
+  private boolean checkBucket(
+      BackupBucketFiles files, Optional<S3ChunkStore> bucket, PrintStream to) {
+    Set<String> expected =
+        Stream.concat(files.copied().stream(), files.leftOut().stream())
+            .map(BucketCheck.BucketFile::path)
+            .collect(Collectors.toSet());
+    boolean whole = false;
+    try {
+      List<BucketCheck.BucketFile> wanted =
+          BucketCheck.listAll(sql).stream().filter(file -> expected.contains(file.path())).toList();
+      BucketCheck check = BucketCheck.run(sql, wanted, bucket, BucketCheck.Copy.NONE);
+      if (check.whole() > 0) {
+        to.println(
+            Plural.groupedCount(check.whole(), "file") + " read back whole from the bucket.");
+      }
+      check.problems().forEach(to::println);
+      whole = check.problems().isEmpty();
+      connection.setAutoCommit(true);
+      if (bucket.isPresent() && TableCatalogue.exists(sql, "attached_file")) {
+        Optional.of(UnreferencedFiles.find(sql, bucket.get()))
+            .filter(unreferenced -> !unreferenced.isEmpty())
+            .map(UnreferencedFiles::describe)
+            .ifPresent(to::println);
+      }
+    } catch (IOException | SQLException | RuntimeException e) {
+      // the restore itself is complete, so this must not be reported as its failure
+      to.println(
+          (whole
+                  ? "The bucket was not searched for files newer than the backup: "
+                  : "The bucket was not checked: ")
+              + e.getMessage());
+    }
+    return whole;
   }
 
   /**
@@ -174,17 +236,17 @@ public final class DatabaseRestore {
   }
 
   /**
-   * Drops all tables, provided that the database has no partnerships or holds only an interrupted
+   * Returns all tables, provided that the database has no partnerships or holds only an interrupted
    * restore.
    */
-  private void clearDatabase() throws ImportException, SQLException {
+  private List<String> tablesToDrop() throws ImportException {
     List<String> tables =
         sql.query(
             "select table_name from information_schema.tables where table_schema = database()",
             row -> row.getString(1),
             List.of());
     if (tables.isEmpty()) {
-      return;
+      return tables;
     }
     if (!tables.contains("flyway_schema_history")) {
       throw new ImportException(
@@ -202,7 +264,7 @@ public final class DatabaseRestore {
               + String.join(", ", partnershipNames)
               + ". A restore never overwrites data. Specify an empty data directory or database.");
     }
-    drop(tables);
+    return tables;
   }
 
   private void drop(List<String> tables) throws SQLException {
@@ -219,7 +281,13 @@ public final class DatabaseRestore {
     return about.path("schema").asInt() >= RESTORE_TRACKING_SCHEMA;
   }
 
-  private boolean load(String url, String user, String password, Path heads, boolean keepSchema)
+  private boolean load(
+      String url,
+      String user,
+      String password,
+      Path heads,
+      boolean keepSchema,
+      Optional<KeyChange> keyChange)
       throws SQLException, IOException, ImportException {
     Schema.migrateTo(url, user, password, about.path("schema").asText());
     connection.setAutoCommit(false);
@@ -234,6 +302,8 @@ public final class DatabaseRestore {
         connection.commit();
       } // otherwise commit once, since this schema cannot mark a restore as incomplete
     }
+    keyChange.ifPresent(
+        change -> FilesKeyRewrap.run(sql, List.of(change.retired()), change.current()));
     connection.commit();
     if (!keepSchema) {
       if (!schemaTracksRestores()) {
@@ -267,18 +337,13 @@ public final class DatabaseRestore {
 
   private void loadTable(String table, List<Column> columns)
       throws SQLException, IOException, ImportException {
-    long rows = 0;
     try (BufferedReader lines = backup.lines(table);
         TableRowStreamer.BatchInserter into =
             new TableRowStreamer(connection, table, columns).inserter()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         into.add(RowJsonCodec.read(line), line.length());
-        rows++;
       }
       into.flush();
-    }
-    if (rows != about.path("rows").path(table).asLong()) {
-      throw new ImportException("This backup was changed: rows of “" + table + "” are missing.");
     }
   }
 
@@ -306,7 +371,7 @@ public final class DatabaseRestore {
   }
 
   private void printSummary(
-      PrintStream to, boolean intact, List<String> known, String heads, boolean keepSchema) {
+      PrintStream to, boolean intact, List<String> known, Path heads, boolean keepSchema) {
     long rows = 0;
     for (JsonNode table : about.path("rows")) {
       rows += table.asLong();
@@ -314,11 +379,15 @@ public final class DatabaseRestore {
     String made = LondonTime.format(Instant.parse(about.path("made").asText()));
     to.println(
         "Restored the backup of " + made + ": " + String.format(Locale.UK, "%,d", rows) + " rows.");
-    to.println(
-        intact
-            ? "The audit trail was verified and is intact."
-            : "The audit trail is NOT intact, and was not when the backup was made."
-                + " Run verify for details.");
+    if (!intact) {
+      to.println(
+          "The audit trail is NOT intact, and was not when the backup was made."
+              + " Run verify for details.");
+    } else if (backup.lacksHeads(about)) {
+      to.println("The backup lacks the tree heads, so its audit trail was not compared with them.");
+    } else {
+      to.println("The audit trail was verified and is intact.");
+    }
     JsonNode log = about.path("log");
     if (!log.isEmpty()) {
       to.println(
@@ -337,7 +406,7 @@ public final class DatabaseRestore {
             + " partnership to review its people.");
   }
 
-  private String erasureNotice(List<String> known, String heads, boolean keepSchema) {
+  private String erasureNotice(List<String> known, Path heads, boolean keepSchema) {
     if (keepSchema && !schemaTracksRestores()) {
       return "Data erased since the backup has been restored, and that release does"
           + " not erase it again automatically. Ask each business unit to repeat its"

@@ -3,7 +3,7 @@ package org.candour.persistence.backup;
 /**
  * Thrown when an import, backup or restore cannot proceed. The message is written for the operator.
  */
-final class ImportException extends Exception {
+class ImportException extends Exception {
   private static final long serialVersionUID = 1L;
 
   ImportException(String message) {

@@ -2,6 +2,7 @@ package org.candour.persistence.backup;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,94 +10,69 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.candour.application.cases.files.FileKeys;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.BucketCheck;
+import org.candour.persistence.BucketCheck.BucketFile;
 import org.candour.persistence.backup.TableCatalogue.Column;
 import org.candour.persistence.jpa.FailoverDataSource;
+import org.candour.persistence.s3.S3ChunkStore;
 import org.candour.persistence.sql.Sql;
-import org.candour.proof.SigningKey;
 
 /**
  * Exports a whole partnership to a file, row by row, from a consistent snapshot. It runs without
  * the service and needs only the service's grants.
+ *
+ * <p>Files in the bucket are written as if they were in the database, so that any installation can
+ * import them in its one transaction.
  */
 public final class PartnershipExport {
   private final Connection connection;
   private final String partnership;
-  private final Optional<Path> filesKey;
-  private final Optional<Path> headsKey;
+  private final ServiceStorage storage;
   private final Map<String, String> manifest = new LinkedHashMap<>();
+  private final Map<String, BucketFile> bucketFiles = new TreeMap<>();
+  private final List<String> missingFiles = new ArrayList<>();
 
-  private PartnershipExport(
-      Connection connection, String partnership, Optional<Path> filesKey, Optional<Path> headsKey) {
+  private PartnershipExport(Connection connection, String partnership, ServiceStorage storage) {
     this.connection = connection;
     this.partnership = partnership;
-    this.filesKey = filesKey;
-    this.headsKey = headsKey;
+    this.storage = storage;
   }
 
   /**
    * Writes the export to a new file and prints a summary.
    *
-   * @param filesKey the key named by {@code candour.files.key}, which decrypts attachments
-   * @param headsKey the key named by {@code candour.heads.key}, which signs the export
-   * @return 0 on success, 2 on failure
+   * @return 0 on success, 1 if it was written but lacks files, 2 on failure
    */
   public static String run(
       String url,
       String user,
       String password,
       String partnership,
-      String file,
-      String filesKey,
-      String headsKey) {
-    return Integer.toString(
-        run(
-            url,
-            user,
-            password,
-            partnership,
-            Path.of(file),
-            existingPath(filesKey),
-            existingPath(headsKey),
-            System.out));
-  }
-
-  private static Optional<Path> existingPath(String key) {
-    return Optional.of(key).filter(path -> !path.isEmpty()).map(Path::of).filter(Files::exists);
-  }
-
-  private static int run(
-      String url,
-      String user,
-      String password,
-      String partnership,
       Path file,
-      Optional<Path> filesKey,
-      Optional<Path> headsKey,
-      PrintStream to) {
+      ServiceStorage storage) {
+    PrintStream to = System.out;
     try (Connection connection = FailoverDataSource.connect(url, user, password)) {
       connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       connection.setAutoCommit(false);
       connection.setReadOnly(true);
-      PartnershipExport export = new PartnershipExport(connection, partnership, filesKey, headsKey);
+      PartnershipExport export = new PartnershipExport(connection, partnership, storage);
       List<String> name =
           new Sql(connection)
               .query(
@@ -105,41 +81,94 @@ public final class PartnershipExport {
                   List.of(partnership));
       if (name.isEmpty()) {
         to.println("There is no partnership “" + partnership + "” in this database.");
-        return 2;
+        return "2";
       }
-      long rows = export.write(file, name.get(0));
+      export.findBucketFiles();
+      long rows = export.writeOrDelete(file, name.get(0));
       to.println(name.get(0) + " was exported to " + file + ": " + rows + " rows.");
-      to.println(
-          "The file contains personal data. Protect it as you protect the cases themselves.");
-      return 0;
-    } catch (SQLException | IOException | IllegalArgumentException e) {
-      to.println("The partnership was not exported: " + e);
-      return 2;
+      export.printContents(to);
+      return export.missingFiles.isEmpty() ? "0" : "1";
+    } catch (ImportException | SQLException | IOException | IllegalArgumentException e) {
+      to.println("The partnership was not exported. " + PrivateFiles.describe(e));
+      return "2";
     }
   }
 
-  private long write(Path file, String name) throws IOException, SQLException {
+  private void findBucketFiles() throws IOException {
+    Optional<S3ChunkStore> bucket = storage.bucket();
+    for (BucketFile file : BucketCheck.list(new Sql(connection), new PartnershipId(partnership))) {
+      if (bucket.isPresent() && bucket.get().hasAll(file.partnership(), file.id(), file.chunks())) {
+        bucketFiles.put(file.id(), file);
+      } else {
+        missingFiles.add(file.path());
+      }
+    }
+  }
+
+  private void printContents(PrintStream to) {
+    if (!missingFiles.isEmpty()) {
+      to.println(
+          "It LACKS "
+              + Plural.count(missingFiles.size(), "file")
+              + (storage.bucket().isPresent()
+                  ? " that the bucket does not have: " + BucketCheck.listed(missingFiles)
+                  : " from the bucket, because candour.files.store is not set."));
+    }
+    if (!Files.exists(storage.filesKey())) {
+      to.println(
+          "Its attachments CANNOT be read: there is no files key at " + storage.filesKey() + ".");
+    }
+    if (!Files.exists(storage.headsKey())) {
+      to.println("It is NOT signed: there is no signing key at " + storage.headsKey() + ".");
+    }
+    to.println(
+        storage.backupKey().isPresent()
+            ? "It is encrypted. Importing it needs the key in " + storage.backupKey().get() + "."
+            : "The file contains personal data and is NOT encrypted. Protect it as you protect the cases themselves.");
+  }
+
+  private long writeOrDelete(Path file, String name)
+      throws IOException, SQLException, ImportException {
+    Optional<BackupKeys> keys = storage.encryptionKeys();
+    OutputStream created = PrivateFiles.create(file);
+    boolean written = false;
+    try (created) {
+      OutputStream out =
+          new BufferedOutputStream(keys.isPresent() ? keys.get().encrypt(created) : created);
+      long rows = write(out, name);
+      PrivateFiles.sync(file);
+      written = true;
+      return rows;
+    } finally {
+      if (!written) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  private long write(OutputStream out, String name)
+      throws IOException, SQLException, ImportException {
     Sql sql = new Sql(connection);
     long rows = 0;
-    try (ZipOutputStream zip =
-        new ZipOutputStream(createPrivateFile(file), StandardCharsets.UTF_8)) {
+    try (ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8)) {
       ObjectNode about = new ObjectMapper().createObjectNode();
       about.put("format", PartnershipArchiveFormat.FORMAT);
       about.put("partnership", partnership);
       about.put("name", name);
       about.put("made", Instant.now().toString());
       about.put("schema", schemaVersion(sql));
-      if (filesKey.isPresent()) {
-        byte[] key = FileKeys.read(filesKey.get()).of(new PartnershipId(partnership)).getEncoded();
+      if (Files.exists(storage.filesKey())) {
+        byte[] key =
+            ServiceKeyFiles.readFilesKey(storage.filesKey())
+                .of(new PartnershipId(partnership))
+                .getEncoded();
         about.put(PartnershipArchiveFormat.FILES_KEY, HexFormat.of().formatHex(key));
       }
       text(zip, PartnershipArchiveFormat.READ_ME, PartnershipArchiveFormat.READ_ME_TEXT);
       for (Map.Entry<String, List<Column>> table : TableCatalogue.of(sql).columns().entrySet()) {
         rows += rows(zip, table.getKey(), table.getValue());
       }
-      if (headsKey.isPresent()) {
-        ArchiveSignature.sign(about, manifest, SigningKey.ofPem(Files.readString(headsKey.get())));
-      }
+      storage.keyFiles().signingKey().ifPresent(key -> ArchiveSignature.sign(about, manifest, key));
       text(zip, PartnershipArchiveFormat.ABOUT, about + "\n");
       StringBuilder lines = new StringBuilder();
       manifest.forEach((fileName, hash) -> lines.append(hash + "  " + fileName + "\n"));
@@ -148,17 +177,6 @@ public final class PartnershipExport {
       zip.closeEntry();
     }
     return rows;
-  }
-
-  /** Creates the file, readable only by its owner. Never overwrites. */
-  private static OutputStream createPrivateFile(Path file) throws IOException {
-    Set<StandardOpenOption> createNew =
-        EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    return java.nio.channels.Channels.newOutputStream(
-        Files.newByteChannel(
-            file,
-            createNew,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
   }
 
   /** Returns the schema version, which lets another installation tell whether it is too old. */
@@ -179,8 +197,40 @@ public final class PartnershipExport {
   private long rows(ZipOutputStream zip, String table, List<Column> columns)
       throws IOException, SQLException {
     try (OutputStream out = entry(zip, PartnershipArchiveFormat.rows(table))) {
-      return new TableRowStreamer(connection, table, columns).write(out, Optional.of(partnership));
+      long rows =
+          new TableRowStreamer(connection, table, columns)
+              .write(
+                  out,
+                  Optional.of(partnership),
+                  row -> {
+                    if (table.equals("attached_file")
+                        && bucketFiles.containsKey(row.path("id").asText())) {
+                      row.put("outside", "0");
+                    }
+                  });
+      return table.equals("file_piece") ? rows + writeBucketChunks(out) : rows;
     }
+  }
+
+  private long writeBucketChunks(OutputStream out) throws IOException {
+    ObjectMapper json = new ObjectMapper();
+    long rows = 0;
+    for (BucketFile file : bucketFiles.values()) {
+      S3ChunkStore bucket = storage.bucket().orElseThrow();
+      for (int number = 0; number < file.chunks(); number++) {
+        ObjectNode row =
+            json.createObjectNode()
+                .put(TableCatalogue.WHOSE, partnership)
+                .put("file", file.id())
+                .put("number", Integer.toString(number));
+        row.set(
+            "content",
+            RowJsonCodec.bytes(bucket.get(file.partnership(), file.id(), number).array()));
+        out.write((row + "\n").getBytes(StandardCharsets.UTF_8));
+        rows++;
+      }
+    }
+    return rows;
   }
 
   /** Opens a zip entry. Its hash is added to the manifest when it is closed. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
@@ -11,7 +12,6 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,6 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.candour.application.cases.files.FileKeyRewrapper;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.BucketCheck;
 import org.candour.persistence.backup.TableCatalogue.Column;
 import org.candour.persistence.jpa.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
@@ -50,52 +51,27 @@ public final class PartnershipImport {
   }
 
   /**
-   * Imports the file and prints the result.
+   * Imports the file, re-encrypts its attachments' keys with this installation's files key, and
+   * prints the result.
    *
-   * @param heads the directory with the external copy of the signed tree heads
-   * @return 0 on success, 2 on failure
-   */
-  public static String run(String url, String user, String password, String file, String heads) {
-    return run(url, user, password, file, heads, "");
-  }
-
-  /**
-   * Imports the file and re-encrypts the attachment keys with this installation's {@code
-   * candour.files.key}.
+   * @return 0 on success, 1 if it was imported but lacks files, 2 on failure
    */
   public static String run(
-      String url, String user, String password, String file, String heads, String filesKey) {
-    return Integer.toString(
-        run(
-            url,
-            user,
-            password,
-            Path.of(file),
-            new TreeHeadDirectory(Path.of(heads)),
-            Optional.of(filesKey).filter(key -> !key.isEmpty()).map(Path::of),
-            System.out));
-  }
-
-  private static int run(
-      String url,
-      String user,
-      String password,
-      Path path,
-      TreeHeadDirectory heads,
-      Optional<Path> filesKey,
-      PrintStream to) {
-    try (PartnershipArchiveReader file = PartnershipArchiveReader.open(path);
+      String url, String user, String password, Path path, ServiceStorage storage) {
+    PrintStream to = System.out;
+    TreeHeadDirectory heads = new TreeHeadDirectory(storage.heads());
+    try (PartnershipArchiveReader file = PartnershipArchiveReader.open(path, storage);
         Connection connection = FailoverDataSource.connect(url, user, password)) {
-      file.check();
       connection.setAutoCommit(false);
       JsonNode about = file.metadata();
       String partnership = about.path("partnership").asText();
       PartnershipImport work = new PartnershipImport(connection, file, partnership);
       work.checkImportable(about);
       long rows = work.load();
-      if (filesKey.isPresent() && about.has(PartnershipArchiveFormat.FILES_KEY)) {
+      if (Files.exists(storage.filesKey()) && about.has(PartnershipArchiveFormat.FILES_KEY)) {
         work.rewrapFileKeys(
-            about.path(PartnershipArchiveFormat.FILES_KEY).asText(), FileKeys.read(filesKey.get()));
+            about.path(PartnershipArchiveFormat.FILES_KEY).asText(),
+            FileKeys.read(storage.filesKey()));
       }
       work.verify(heads);
       boolean sealed = work.verifySignature(about);
@@ -109,15 +85,31 @@ public final class PartnershipImport {
                   + " outside the audit trail and could not be verified: like exports from"
                   + " earlier releases, this file is not signed with the audit trail's key."
                   + " Ask the partnership to review its people.");
+      boolean filesWhole = work.checkBucket(storage, to);
       to.println("Start the service to use it.");
-      return 0;
+      return filesWhole ? "0" : "1";
     } catch (ImportException e) {
       to.println("Nothing was imported. " + e.getMessage());
     } catch (SQLException | IOException | GeneralSecurityException | IllegalStateException e) {
       to.println(
           "Nothing was imported. The file is not compatible with this database: " + e.getMessage());
     }
-    return 2;
+    return "2";
+  }
+
+  /** An export from an earlier release only refers to the files that were in a bucket. */
+  private boolean checkBucket(ServiceStorage storage, PrintStream to)
+      throws IOException, SQLException {
+    Sql sql = new Sql(connection);
+    List<BucketCheck.BucketFile> files = BucketCheck.list(sql, new PartnershipId(partnership));
+    List<String> problems =
+        BucketCheck.run(sql, files, storage.bucket(), BucketCheck.Copy.NONE).problems();
+    problems.forEach(to::println);
+    if (!problems.isEmpty()) {
+      to.println(
+          "The export lacks them. Copy them from the old bucket to this installation's, then run verify.");
+    }
+    return problems.isEmpty();
   }
 
   private void checkImportable(JsonNode about) throws ImportException {
@@ -175,30 +167,23 @@ public final class PartnershipImport {
       throw new ImportException(
           "The archive contains tables unknown to this release: " + unknownTables + ".");
     }
+    Map<String, Set<String>> exportedColumns = file.columns();
     long rows = 0;
     for (Map.Entry<String, List<Column>> table : tables.entrySet()) {
-      if (file.tables().contains(table.getKey())) {
-        rows += load(table.getKey(), table.getValue());
+      Set<String> exported = exportedColumns.getOrDefault(table.getKey(), Set.of());
+      if (!exported.isEmpty()) {
+        rows += load(table.getKey(), table.getValue(), exported);
       }
     }
     return rows;
   }
 
-  private long load(String table, List<Column> all)
+  private long load(String table, List<Column> all, Set<String> exported)
       throws ImportException, IOException, SQLException {
     long number = 0;
     try (BufferedReader lines = file.lines(PartnershipArchiveFormat.rows(table))) {
-      String first = lines.readLine();
-      if (first == null) {
-        return 0;
-      }
       // columns added since the export get their default value
-      Set<String> known = new TreeSet<>();
-      try (BufferedReader again = file.lines(PartnershipArchiveFormat.rows(table))) {
-        for (String line = again.readLine(); line != null; line = again.readLine()) {
-          RowJsonCodec.read(line).fieldNames().forEachRemaining(known::add);
-        }
-      }
+      Set<String> known = new TreeSet<>(exported);
       List<Column> columns = all.stream().filter(c -> known.remove(c.name())).toList();
       if (!known.isEmpty()) {
         throw new ImportException(
@@ -210,7 +195,7 @@ public final class PartnershipImport {
       }
       try (TableRowStreamer.BatchInserter into =
           new TableRowStreamer(connection, table, columns).inserter()) {
-        for (String line = first; line != null; line = lines.readLine()) {
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
           number++;
           JsonNode row = RowJsonCodec.read(line);
           if (!row.path(TableCatalogue.WHOSE).asText().equals(partnership)) {
@@ -247,7 +232,7 @@ public final class PartnershipImport {
   }
 
   /** Returns whether the archive's signature proves it unchanged since export. */
-  private boolean verifySignature(JsonNode about) throws ImportException, IOException {
+  private boolean verifySignature(JsonNode about) throws ImportException {
     List<VerificationKey> keys =
         new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership)).keys();
     ArchiveSignature.State seal = ArchiveSignature.of(about, file.manifest(), keys);

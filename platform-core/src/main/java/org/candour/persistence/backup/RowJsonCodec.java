@@ -28,7 +28,7 @@ final class RowJsonCodec {
 
   private RowJsonCodec() {}
 
-  static String line(ResultSet row, List<Column> columns) throws SQLException {
+  static ObjectNode encode(ResultSet row, List<Column> columns) throws SQLException {
     ObjectNode line = JSON.createObjectNode();
     for (int i = 0; i < columns.size(); i++) {
       Column column = columns.get(i);
@@ -41,10 +41,10 @@ final class RowJsonCodec {
         line.put(column.name(), row.getString(i + 1));
       }
     }
-    return line.toString();
+    return line;
   }
 
-  private static JsonNode bytes(byte[] bytes) {
+  static JsonNode bytes(byte[] bytes) {
     ByteString byteString = ByteString.of(bytes);
     boolean text =
         bytes.length > MAX_HASH_BYTES && ByteString.utf8(byteString.utf8()).equals(byteString);

@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -32,13 +33,13 @@ record ServiceKeyFiles(Path heads, Path files) {
   private static final PartnershipId FINGERPRINT_TENANT = new PartnershipId("backup");
 
   /** Returns the fingerprints of the keys that exist, by file name. */
-  Map<String, String> fingerprints() throws IOException {
+  Map<String, String> fingerprints() throws IOException, ImportException {
     Map<String, String> keyIds = new LinkedHashMap<>();
     if (Files.exists(heads)) {
       keyIds.put(SIGNING_KEY_FILE, signingKeyId(heads));
     }
     if (Files.exists(files)) {
-      keyIds.put(ATTACHMENT_KEY_FILE, fileKeyFingerprint(files));
+      keyIds.put(ATTACHMENT_KEY_FILE, fingerprint(readFilesKey(files)));
     }
     return keyIds;
   }
@@ -69,11 +70,36 @@ record ServiceKeyFiles(Path heads, Path files) {
     return SigningKey.ofPem(Files.readString(file)).publicKey().id();
   }
 
-  private static String fileKeyFingerprint(Path file) throws IOException {
-    return ByteString.of(FileKeys.read(file).of(FINGERPRINT_TENANT).getEncoded())
-        .sha256()
-        .hex()
-        .substring(0, 16);
+  static FileKeys readFilesKey(Path file) throws IOException, ImportException {
+    try {
+      return FileKeys.read(file);
+    } catch (IllegalArgumentException e) {
+      throw new ImportException(
+          "The files key in " + file + " is damaged. Restore it from your copy.", e);
+    }
+  }
+
+  private static String fingerprint(FileKeys key) {
+    return ByteString.of(key.of(FINGERPRINT_TENANT).getEncoded()).sha256().hex().substring(0, 16);
+  }
+
+  /** Returns where a files key is kept after it has been replaced: beside its successor. */
+  static Path retiredPath(Path successor, FileKeys retired) {
+    return Path.of(successor + "." + fingerprint(retired));
+  }
+
+  /** Returns the files keys that this one has replaced, as far as they are still beside it. */
+  static List<FileKeys> retiredKeys(Path successor) throws IOException, ImportException {
+    Path key = successor.toAbsolutePath().normalize();
+    List<FileKeys> retired = new ArrayList<>();
+    try (Stream<Path> siblings = Files.list(key.resolveSibling("."))) {
+      for (Path file : siblings.map(Path::normalize).sorted().toList()) {
+        if (file.toString().matches(Pattern.quote(key + ".") + "[0-9a-f]{16}")) {
+          retired.add(readFilesKey(file));
+        }
+      }
+    }
+    return retired;
   }
 
   /** Rejects a target directory that already exists. */
@@ -90,11 +116,11 @@ record ServiceKeyFiles(Path heads, Path files) {
   /**
    * Copies the keys into a directory readable only by its owner. Returns false if there are none.
    */
-  boolean copyTo(Path folder) throws IOException {
+  boolean copyTo(Path folder) throws IOException, ImportException {
     if (fingerprints().isEmpty()) {
       return false;
     }
-    BackupFolder.createPrivateDirectory(folder);
+    PrivateFiles.createDirectory(folder);
     if (Files.exists(heads)) {
       copy(heads, folder.resolve(SIGNING_KEY_FILE));
     }
@@ -106,44 +132,49 @@ record ServiceKeyFiles(Path heads, Path files) {
 
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.resolveSibling("."));
-    Files.createFile(
-        to, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.write(to, Files.readAllBytes(from));
+    PrivateFiles.write(to, Files.readAllBytes(from));
   }
 
+  /** The files key that a backup was made with, and the one that has replaced it since. */
+  record KeyChange(FileKeys retired, FileKeys current) {}
+
   /**
-   * Checks that the backup's attachment key is installed or can be installed.
+   * Checks that the backup's files key is installed, can be installed, or is a retired key that
+   * lies beside the one to be used.
    *
    * @param from the directory with the copies; empty if they are lost
    * @param keyIds the fingerprints recorded in the backup
+   * @return the change that the restored data needs if its key was retired
    */
-  void check(Optional<Path> from, JsonNode keyIds) throws IOException, ImportException {
-    String opens = keyIds.path(ATTACHMENT_KEY_FILE).asText();
-    if (Files.exists(files)) {
-      if (!opens.isEmpty() && !fileKeyFingerprint(files).equals(opens)) {
-        throw new ImportException(
-            "The key in "
-                + files
-                + " is not the key that encrypted this backup's attachments. Move it away,"
-                + " and specify the directory with the backup's keys.");
+  Optional<KeyChange> check(Optional<Path> from, JsonNode keyIds)
+      throws IOException, ImportException {
+    String wanted = keyIds.path(ATTACHMENT_KEY_FILE).asText();
+    boolean installed = Files.exists(files);
+    if (wanted.isEmpty() || (!installed && from.isEmpty())) {
+      return Optional.empty();
+    }
+    Path file = installed ? files : from.orElseThrow().resolve(ATTACHMENT_KEY_FILE);
+    if (Files.exists(file)) {
+      FileKeys current = readFilesKey(file);
+      if (fingerprint(current).equals(wanted)) {
+        return Optional.empty();
       }
-      return;
+      for (FileKeys retired : retiredKeys(file)) {
+        if (fingerprint(retired).equals(wanted)) {
+          return Optional.of(new KeyChange(retired, current));
+        }
+      }
     }
-    if (from.isEmpty() || opens.isEmpty()) {
-      return;
-    }
-    Path copy = from.get().resolve(ATTACHMENT_KEY_FILE);
-    if (!Files.exists(copy) || !fileKeyFingerprint(copy).equals(opens)) {
-      throw new ImportException(
-          "The key of this backup, "
-              + ATTACHMENT_KEY_FILE
-              + ", is not in "
-              + from.get()
-              + ". Attachments cannot be decrypted without it. Specify the keys"
-              + " directory after the backup directory. If the keys are lost, pass "
-              + NONE
-              + " instead to restore everything else.");
-    }
+    throw new ImportException(
+        installed
+            ? ("The key in %s is not the key that encrypted this backup's attachments. If it has"
+                    + " replaced that key, put the old one at %s.%s. Otherwise move it away, and"
+                    + " specify the directory with the backup's keys.")
+                .formatted(files, files, wanted)
+            : ("The key of this backup, %s, is not in %s. Attachments cannot be decrypted without"
+                    + " it. Specify the keys directory after the backup directory. If the keys are"
+                    + " lost, pass %s instead to restore everything else.")
+                .formatted(ATTACHMENT_KEY_FILE, from.orElseThrow(), NONE));
   }
 
   /** Installs any missing keys from this directory. */

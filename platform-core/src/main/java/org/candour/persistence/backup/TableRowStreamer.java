@@ -1,6 +1,7 @@
 package org.candour.persistence.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.candour.persistence.backup.TableCatalogue.Column;
 
@@ -23,6 +25,12 @@ record TableRowStreamer(Connection connection, String table, List<Column> column
 
   /** Writes all rows, or one partnership's, and returns the count. */
   long write(OutputStream out, Optional<String> partnership) throws IOException, SQLException {
+    return write(out, partnership, row -> {});
+  }
+
+  /** Writes the rows, each after a change. */
+  long write(OutputStream out, Optional<String> partnership, Consumer<ObjectNode> change)
+      throws IOException, SQLException {
     String select =
         "select "
             + names()
@@ -40,7 +48,9 @@ record TableRowStreamer(Connection connection, String table, List<Column> column
       }
       try (ResultSet row = all.executeQuery()) {
         while (row.next()) {
-          out.write((RowJsonCodec.line(row, columns) + "\n").getBytes(StandardCharsets.UTF_8));
+          ObjectNode line = RowJsonCodec.encode(row, columns);
+          change.accept(line);
+          out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
           rows++;
         }
       }

@@ -16,7 +16,7 @@ import org.candour.proof.VerificationReport;
 
 /**
  * Verifies that every attached file is intact or was erased. It needs no key, because the entry
- * holds the hash of the encrypted chunks.
+ * holds the hash of the encrypted chunks. It does not read the chunks that are in a bucket.
  */
 public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,7 +38,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
 
   /** Returns the report with the findings on files added. */
   public VerificationReport appendTo(VerificationReport record) {
-    if (!fileTablesExist()) {
+    if (!fileTablesExist(sql)) {
       return record;
     }
     List<Attached> all =
@@ -59,25 +59,19 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
     }
     List<IntegrityViolation> violations = new ArrayList<>(record.faults());
     all.stream()
-        .filter(attached -> !attached.outside() && !attached.erased() && !isIntact(attached))
+        .filter(attached -> !attached.erased() && !isIntact(attached))
         .limit(MAX_REPORTED)
         .forEach(attached -> violations.add(violation(attached)));
     List<String> found = new ArrayList<>(record.found());
     long erased = all.stream().filter(Attached::erased).count();
     found.add("Of " + all.size() + " attached files, " + erased + " are erased.");
-    List<String> notes = new ArrayList<>(record.notes());
-    long outside =
-        all.stream().filter(attached -> attached.outside() && !attached.erased()).count();
-    if (outside > 0) {
-      notes.add(outside + " files are in a store outside the database, and were not read.");
-    }
-    return new VerificationReport(record.of(), found, violations, notes);
+    return new VerificationReport(record.of(), found, violations, record.notes());
   }
 
   /**
    * Returns whether the file tables exist. A database backed up before an upgrade may predate them.
    */
-  private boolean fileTablesExist() {
+  public static boolean fileTablesExist(Sql sql) {
     return !sql.query(
             "select 1 from information_schema.tables where table_schema = database()"
                 + " and table_name = 'attached_file'",
@@ -100,7 +94,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
   }
 
   /** Reads the file hash from the entry. Unparseable content is reported by the journal check. */
-  private static String recordedHash(byte[] content) {
+  public static String recordedHash(byte[] content) {
     try {
       JsonNode entry = JSON.readTree(content);
       return entry.path("what").path("file").path("sealed").asText();
@@ -110,7 +104,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
   }
 
   private boolean isIntact(Attached attached) {
-    return attached.there() && attached.sealed().equals(hash(attached));
+    return attached.there() && (attached.outside() || attached.sealed().equals(hash(attached)));
   }
 
   private String hash(Attached attached) {
@@ -125,7 +119,8 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
     return HexFormat.of().formatHex(sha256.digest());
   }
 
-  private static MessageDigest sha256() {
+  /** Returns the digest with which entries record their files. */
+  public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

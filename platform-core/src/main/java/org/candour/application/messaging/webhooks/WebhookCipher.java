@@ -15,7 +15,7 @@ import org.candour.proof.ByteString;
  * Encrypts and decrypts a webhook's URL and secrets, so that they cannot be read from the database
  * alone.
  */
-record WebhookCipher(PartnershipKeys keys, PartnershipId partnership, String id) {
+public record WebhookCipher(PartnershipKeys keys, PartnershipId partnership, String id) {
   private static final String PURPOSE = "callbacks";
 
   private AesGcmCipher cipher(String field) {
@@ -28,6 +28,23 @@ record WebhookCipher(PartnershipKeys keys, PartnershipId partnership, String id)
 
   ByteString encryptSecret(WebhookSecret secret) {
     return cipher("secret").encrypt(secret.key());
+  }
+
+  /** Encrypts a stored URL with other keys. Returns empty if these keys do not decrypt it. */
+  public Optional<ByteString> reencryptAddress(ByteString encrypted, PartnershipKeys newKeys) {
+    return reencrypt("address", encrypted, newKeys);
+  }
+
+  /** Encrypts a stored secret with other keys. Returns empty if these keys do not decrypt it. */
+  public Optional<ByteString> reencryptSecret(ByteString encrypted, PartnershipKeys newKeys) {
+    return reencrypt("secret", encrypted, newKeys);
+  }
+
+  private Optional<ByteString> reencrypt(
+      String field, ByteString encrypted, PartnershipKeys newKeys) {
+    return cipher(field)
+        .decrypt(encrypted)
+        .map(new WebhookCipher(newKeys, partnership, id).cipher(field)::encrypt);
   }
 
   /**

@@ -31,7 +31,9 @@ import org.candour.engine.assessment.CaseFile;
  */
 @SingletonBean
 public class DeadlineRecalculator {
-  private static final String LEASE = "reckoned-again";
+  /** Held for as long as any node is running. */
+  public static final String LEASE = "reckoned-again";
+
   private static final int BATCH_SIZE = 200;
 
   private final Store store;

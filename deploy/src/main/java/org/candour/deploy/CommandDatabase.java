@@ -1,0 +1,81 @@
+package org.candour.deploy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.candour.deploy.database.BackupDatabaseAccount;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.database.EmbeddedDatabase;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+
+/**
+ * Gives a command the external or embedded database as it is. It never migrates, so that an earlier
+ * release's schema stays unchanged.
+ */
+record CommandDatabase(LauncherSettings settings, Installation installation) {
+  private static final String URL = "candour.db.url";
+
+  /** Work on the database, which returns the command's exit code. */
+  @FunctionalInterface
+  interface Task {
+    int run(DatabaseLogin login, Path home)
+        throws StartupException, ApplicationToolException, IOException;
+  }
+
+  Path home() {
+    return settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+  }
+
+  boolean isExternal() {
+    return settings.find(URL).isPresent();
+  }
+
+  /** Fails if the database is embedded and has never been started. */
+  void requireExisting() throws StartupException {
+    if (!isExternal() && !Files.exists(home().resolve("lock"))) {
+      throw new StartupException(
+          "No data directory at "
+              + home()
+              + " holds a database. Set candour.home, or candour.db.url.");
+    }
+  }
+
+  /** Runs a task that only reads, even while the service is running. */
+  int read(Task task) throws StartupException, ApplicationToolException, IOException {
+    requireExisting();
+    if (isExternal() || !DataDirectory.isRunning(home())) {
+      return write(task);
+    }
+    try (BackupDatabaseAccount account =
+        BackupDatabaseAccount.create(installation.database(), home())) {
+      return task.run(account.login(), home());
+    }
+  }
+
+  /** Runs a task as the schema's owner. An embedded database must not be in use. */
+  int write(Task task) throws StartupException, ApplicationToolException, IOException {
+    if (isExternal()) {
+      return task.run(
+          new DatabaseLogin(
+              settings.require(URL, URL),
+              settings.require("candour.db.owner.user", URL),
+              settings.require("candour.db.owner.password", URL)),
+          home());
+    }
+    return writeAlone(task);
+  }
+
+  /** Like {@link #write}, and keeps every other process off the data directory. */
+  int writeAlone(Task task) throws StartupException, ApplicationToolException, IOException {
+    try (DataDirectory home = DataDirectory.acquire(home())) {
+      if (isExternal()) {
+        return write(task);
+      }
+      try (EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home)) {
+        return task.run(database.owner(), home.folder());
+      }
+    }
+  }
+}
