@@ -177,7 +177,7 @@ public final class BackupKeys {
         opened = true;
         return in;
       } catch (UnsupportedRecipientStanzaException anotherKey) {
-        continue;
+        // try the next key
       } catch (GeneralSecurityException | BufferUnderflowException e) {
         throw new IOException("its encryption header is damaged", e);
       } finally {
