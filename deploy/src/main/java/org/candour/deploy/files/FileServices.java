@@ -1,7 +1,6 @@
 package org.candour.deploy.files;
 
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +27,7 @@ public record FileServices(Function<String, Optional<String>> settings) {
 
   /** Returns the S3 bucket, or empty if files are stored in the database. */
   public Optional<ChunkStore> store() {
-    return setting("store").map(this::bucket);
+    return S3ChunkStore.fromSettings(settings).map(ChunkStore.class::cast);
   }
 
   public Optional<ClamAvClient> scanner() {
@@ -57,15 +56,6 @@ public record FileServices(Function<String, Optional<String>> settings) {
 
   private Optional<String> setting(String name) {
     return settings.apply("candour.files." + name);
-  }
-
-  private ChunkStore bucket(String address) {
-    URI url = URI.create(address);
-    String region = setting("store.region").orElseThrow();
-    return setting("store.credentials").filter("instance"::equals).isPresent()
-        ? S3ChunkStore.withInstanceRole(url, region)
-        : S3ChunkStore.withKeys(
-            url, region, setting("store.id").orElseThrow(), setting("store.secret").orElseThrow());
   }
 
   private static ClamAvClient clamAv(String address) {
