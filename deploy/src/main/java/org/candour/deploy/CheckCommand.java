@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,7 +58,6 @@ final class CheckCommand {
   CheckCommand(LauncherSettings given, Installation installation) {
     this.installation = installation;
     SettingNames.all().forEach(name -> given.find(name).ifPresent(text -> values.put(name, text)));
-    given.find("candour.backup.key").ifPresent(file -> values.put("candour.backup.key", file));
     for (String secret : SecretFiles.SECRETS) {
       try {
         SecretFiles.read(given, secret).ifPresent(text -> values.put(secret, text));
@@ -114,10 +112,7 @@ final class CheckCommand {
     } catch (StartupException | IOException | ApplicationToolException e) {
       report.add(
           "application",
-          CheckResult.failure(
-              "The database, sign-in, mail and file services were not tried",
-              e,
-              "Check the installation."));
+          CheckResult.failure("The other parts were not tried", e, "Check the installation."));
     }
     return report.finish() ? 0 : 1;
   }
@@ -130,7 +125,6 @@ final class CheckCommand {
     checks.put("support contact", this::supportContact);
     checks.put("data directory", data::directories);
     checks.put("keys", data::keys);
-    checks.put("backups", () -> data.backups(Instant.now()));
     checks.put("public address", this::publicAddress);
     return checks;
   }

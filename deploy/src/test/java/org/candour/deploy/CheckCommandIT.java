@@ -30,6 +30,7 @@ import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.LastBackup;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.TreeHeadSettings;
+import org.candour.persistence.backup.BackupKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -132,13 +133,15 @@ class CheckCommandIT {
       FileSettings.fromSettings(settings(), running);
       TreeHeadSettings.fromSettings(settings(), running);
       new LastBackup(home).record(Instant.now());
+      BackupKeys.create(home.resolve("backup.key"));
+      environment.put("CANDOUR_BACKUP_KEY", home.resolve("backup.key").toString());
 
       Report report = check(Optional.of("ann@example.org"));
 
       assertThat(report.exitCode()).as(report.text()).isZero();
       assertThat(report.line("keys")).startsWith("OK");
       assertThat(report.line("public address")).startsWith("OK");
-      assertThat(report.line("backups")).contains("not encrypted", "less than 2 hours ago");
+      assertThat(report.line("backups")).startsWith("OK");
       assertThat(mail.getReceivedMessages()).hasSize(1);
       assertThat(mail.getReceivedMessages()[0].getHeader("To")).containsExactly("ann@example.org");
     }

@@ -3,15 +3,11 @@ package org.candour.deploy.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.DiskSpace;
 import org.candour.deploy.settings.FileErrors;
 import org.candour.deploy.settings.FileSettings;
-import org.candour.deploy.settings.LastBackup;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 import org.candour.deploy.settings.TreeHeadSettings;
@@ -21,11 +17,6 @@ import org.candour.deploy.settings.TreeHeadSettings;
  * and take no lock, so they can run beside the service.
  */
 public record DataDirectoryChecks(LauncherSettings settings, Path home) {
-  private static final String BACKUP_KEY = "candour.backup.key";
-
-  /** The same as in the alert for a backup that has stopped. */
-  private static final Duration MAX_BACKUP_AGE = Duration.ofHours(26);
-
   private static final long MEGABYTE = 1024L * 1024;
 
   @FunctionalInterface
@@ -84,7 +75,8 @@ public record DataDirectoryChecks(LauncherSettings settings, Path home) {
   }
 
   /** Checks the key that encrypts attachments and the one that signs the audit trail. */
-  public CheckResult keys() {
+  public CheckResult keys() throws StartupException {
+    FileSettings.requireNoKeyChange(FileSettings.keyPath(settings, home));
     return CheckResult.combine(
         List.of(
             key(
@@ -108,42 +100,5 @@ public record DataDirectoryChecks(LauncherSettings settings, Path home) {
     } catch (StartupException e) {
       return CheckResult.failure(String.valueOf(e.getMessage()));
     }
-  }
-
-  /** Checks the backup key and the age of the last backup. */
-  public CheckResult backups(Instant now) {
-    return CheckResult.combine(List.of(backupKey(), lastBackup(now)));
-  }
-
-  private CheckResult backupKey() {
-    String create = "Create a key with \"java -jar candour.jar backup-key FILE\"";
-    Optional<Path> file = settings.find(BACKUP_KEY).map(Path::of);
-    if (file.isEmpty()) {
-      return CheckResult.warning(
-          "Backups are not encrypted. " + create + ", and set " + BACKUP_KEY + ".");
-    }
-    String named = BACKUP_KEY + " names " + file.get();
-    try {
-      return Files.readAllBytes(file.get()).length == 0
-          ? CheckResult.failure(named + ", which is empty. Restore your copy.")
-          : CheckResult.ok("The backup key is readable.");
-    } catch (IOException e) {
-      return CheckResult.failure(
-          "%s, which cannot be read: %s. %s, or restore your copy."
-              .formatted(named, FileErrors.reason(e), create));
-    }
-  }
-
-  private CheckResult lastBackup(Instant now) {
-    Optional<Duration> age = new LastBackup(home).time().map(at -> Duration.between(at, now));
-    if (age.isEmpty()) {
-      return CheckResult.warning(
-          "No backup has been made with this data directory. Schedule one (see docs/backup.md).");
-    }
-    long hours = age.get().toHours();
-    String last = "The last backup was " + (hours < 2 ? "less than 2" : hours) + " hours ago.";
-    return age.get().compareTo(MAX_BACKUP_AGE) > 0
-        ? CheckResult.failure(last + " Run one now, and find why the schedule stopped.")
-        : CheckResult.ok(last);
   }
 }

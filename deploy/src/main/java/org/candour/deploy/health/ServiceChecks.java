@@ -1,6 +1,7 @@
 package org.candour.deploy.health;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +13,9 @@ import org.candour.deploy.check.CheckResult;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.files.FileServices;
 import org.candour.deploy.mail.SmtpCheck;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.FileSettings;
+import org.candour.deploy.settings.LastBackup;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.MailSettings;
 import org.candour.deploy.settings.SafeguardSettings;
@@ -37,6 +40,7 @@ public record ServiceChecks(Map<String, String> values, Path home, Optional<Stri
     checks.put("file store", this::store);
     checks.put("virus scanner", this::scanner);
     checks.put("LibreOffice", this::converter);
+    checks.put("backups", this::backups);
     return checks;
   }
 
@@ -102,10 +106,20 @@ public record ServiceChecks(Map<String, String> values, Path home, Optional<Stri
                         + " Install LibreOffice, or set candour.files.converter."));
   }
 
+  private CheckResult backups() throws StartupException {
+    Map<String, String> storage = BackupSettings.storage(only("candour.backup."), home);
+    Optional<Path> key = Optional.ofNullable(storage.get("candour.backup.key")).map(Path::of);
+    return new BackupCheck(key, new LastBackup(home)).run(Instant.now());
+  }
+
   private FileServices fileServices(String... prefixes) throws StartupException {
+    return FileServices.of(FileSettings.validated(only(prefixes)));
+  }
+
+  private LauncherSettings only(String... prefixes) {
     Map<String, String> own = new HashMap<>(values);
     own.keySet().removeIf(name -> Stream.of(prefixes).noneMatch(name::startsWith));
-    return FileServices.of(FileSettings.validated(new LauncherSettings(new Properties(), own)));
+    return new LauncherSettings(new Properties(), own);
   }
 
   private LauncherSettings settings() {
