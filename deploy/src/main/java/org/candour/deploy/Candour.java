@@ -41,6 +41,11 @@ public final class Candour {
     UnknownSettingWarner.warn(LauncherSettings.ofThisProcess());
     boolean starts = UnknownCommand.startsService(words);
     try {
+      if (!starts && words.get(0).equals(CheckCommand.COMMAND)) {
+        // before the secret files are read, so that an unreadable one does not hide other faults
+        List<String> rest = words.subList(1, words.size());
+        System.exit(CheckCommand.run(rest, LauncherSettings.ofThisProcess()));
+      }
       LauncherSettings settings = LauncherSettings.ofThisProcess().withSecretFiles();
       if (!starts) {
         System.exit(runCommand(words, settings));

@@ -10,12 +10,15 @@ import java.util.zip.ZipFile;
 import org.candour.deploy.settings.StartupException;
 
 /**
- * Temporary copies of the Jakarta Persistence libraries, for a command that uses the store. They
- * are shipped only inside the application server's JAR, where a class loader cannot reach them.
+ * Temporary copies of the Jakarta Persistence and Mail libraries, for a command that uses them.
+ * They are shipped only inside the application server's JAR, where a class loader cannot reach
+ * them.
  */
 final class ServerLibraries implements AutoCloseable {
   private static final List<String> NAMES =
       List.of(
+          "angus-mail.jar",
+          "jakarta.mail-api.jar",
           "jakarta.persistence-api.jar",
           "org.eclipse.persistence.asm.jar",
           "org.eclipse.persistence.core.jar",
