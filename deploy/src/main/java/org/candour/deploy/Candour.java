@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
+import org.candour.deploy.settings.BackupSettings;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.SafeguardSettings;
@@ -102,7 +103,8 @@ public final class Candour {
     edition.addToClassPath(installation);
     GracefulShutdown drain = GracefulShutdown.fromSettings(settings);
     List<String> warnings = SafeguardSettings.warnings(settings);
-    DailyBackupJob.kept(settings); // validates the setting before anything starts
+    DailyBackupJob.kept(settings); // validates these settings before anything starts
+    BackupSettings.files(settings);
     ListenAddress listening = ListenAddress.fromSettings(settings);
     Optional<ListenAddress> metrics = ListenAddress.ofMetrics(settings, listening);
     metrics.ifPresent(

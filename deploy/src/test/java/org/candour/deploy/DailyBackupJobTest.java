@@ -74,6 +74,15 @@ class DailyBackupJobTest {
         .isInstanceOf(StartupException.class);
   }
 
+  @Test
+  void is_limited_by_age_alone_unless_a_count_is_set_too() throws StartupException {
+    Properties age = new Properties();
+    age.setProperty("candour.backup.keep-days", "30");
+    assertThat(DailyBackupJob.kept(new LauncherSettings(age, Map.of()))).isGreaterThan(30);
+    assertThat(DailyBackupJob.kept(new LauncherSettings(age, Map.of("CANDOUR_BACKUPS_KEPT", "5"))))
+        .isEqualTo(5);
+  }
+
   private void backUp() throws Exception {
     try (DailyBackupJob job = new DailyBackupJob(retaining("1"), new Installation(home), home)) {
       job.backUpFor(MONDAY);

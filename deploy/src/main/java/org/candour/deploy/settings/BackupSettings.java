@@ -22,18 +22,23 @@ public final class BackupSettings {
     return days == 0 ? Optional.empty() : Optional.of(Duration.ofDays(days));
   }
 
+  /** Validates and returns what a backup does with the bucket's files: copy or verify. */
+  public static String files(LauncherSettings settings) throws StartupException {
+    String files = settings.find(FILES).orElse("copy");
+    if (!Set.of("copy", "verify").contains(files)) {
+      throw new StartupException(FILES + " must be copy or verify. It is \"" + files + "\".");
+    }
+    return files;
+  }
+
   /**
    * Returns, by name, the settings that locate what the service stores outside its database: keys,
    * tree heads and bucket. Paths that are not set have their defaults in this data directory.
    */
   public static Map<String, String> storage(LauncherSettings settings, Path home)
       throws StartupException {
-    String files = settings.find(FILES).orElse("copy");
-    if (!Set.of("copy", "verify").contains(files)) {
-      throw new StartupException(FILES + " must be copy or verify. It is \"" + files + "\".");
-    }
     Map<String, String> storage = new HashMap<>(FileSettings.bucket(settings));
-    storage.put(FILES, files);
+    storage.put(FILES, files(settings));
     settings.find(KEY).ifPresent(path -> storage.put(KEY, path));
     storage.put("candour.files.key", FileSettings.keyPath(settings, home).toString());
     storage.put("candour.heads.folder", TreeHeadSettings.folder(settings, home).toString());

@@ -235,7 +235,7 @@ class EncryptedBackupTest {
   }
 
   @Test
-  void a_backup_without_the_data_directory_is_no_success() {
+  void a_backup_or_export_without_the_data_directory_is_no_success() {
     Map<String, String> elsewhere =
         Map.of(
             "candour.heads.key", newPath().toString(),
@@ -244,6 +244,8 @@ class EncryptedBackupTest {
     assertThat(live.backUp(folder, elsewhere).expect(1, "NOT signed", "lacks the tree heads"))
         .doesNotContain("intact");
     live.verifyBackup(folder, AS_SET).expect(1, "not signed", "lacks the tree heads");
+    export(newPath(), Map.of("candour.files.key", newPath().toString()))
+        .expect(1, "attachments CANNOT be read");
   }
 
   @Test
@@ -254,10 +256,14 @@ class EncryptedBackupTest {
   }
 
   private static Run export(Path to) {
+    return export(to, AS_SET);
+  }
+
+  private static Run export(Path to, Map<String, String> changes) {
     return Run.of(
         () ->
             live.tools.exportPartnership(
-                live.installation.database().owner(), "kent", to, live.storage(AS_SET)));
+                live.installation.database().owner(), "kent", to, live.storage(changes)));
   }
 
   private static Run importInto(BucketInstallation to, Path export, Map<String, String> changes) {

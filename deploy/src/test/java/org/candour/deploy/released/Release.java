@@ -36,7 +36,7 @@ public enum Release {
     return Instant.parse(day + "T23:59:00Z");
   }
 
-  Path folder() {
+  public Path folder() {
     return Path.of("src/test/resources/released", day);
   }
 

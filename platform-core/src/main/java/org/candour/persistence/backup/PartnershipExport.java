@@ -58,7 +58,7 @@ public final class PartnershipExport {
   /**
    * Writes the export to a new file and prints a summary.
    *
-   * @return 0 on success, 1 if it was written but lacks files, 2 on failure
+   * @return 0 on success, 1 if it was written but lacks files or their key, 2 on failure
    */
   public static String run(
       String url,
@@ -87,7 +87,7 @@ public final class PartnershipExport {
       long rows = export.writeOrDelete(file, name.get(0));
       to.println(name.get(0) + " was exported to " + file + ": " + rows + " rows.");
       export.printContents(to);
-      return export.missingFiles.isEmpty() ? "0" : "1";
+      return export.missingFiles.isEmpty() && !export.lacksFilesKey() ? "0" : "1";
     } catch (ImportException | SQLException | IOException | IllegalArgumentException e) {
       to.println("The partnership was not exported. " + PrivateFiles.describe(e));
       return "2";
@@ -105,6 +105,16 @@ public final class PartnershipExport {
     }
   }
 
+  private boolean lacksFilesKey() {
+    return !Files.exists(storage.filesKey())
+        && !new Sql(connection)
+            .query(
+                "select 1 from attached_file where partnership = ? limit 1",
+                row -> 1,
+                List.of(partnership))
+            .isEmpty();
+  }
+
   private void printContents(PrintStream to) {
     if (!missingFiles.isEmpty()) {
       to.println(
@@ -114,7 +124,7 @@ public final class PartnershipExport {
                   ? " that the bucket does not have: " + BucketCheck.listed(missingFiles)
                   : " from the bucket, because candour.files.store is not set."));
     }
-    if (!Files.exists(storage.filesKey())) {
+    if (lacksFilesKey()) {
       to.println(
           "Its attachments CANNOT be read: there is no files key at " + storage.filesKey() + ".");
     }
