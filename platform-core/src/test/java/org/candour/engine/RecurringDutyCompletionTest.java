@@ -35,18 +35,27 @@ public class RecurringDutyCompletionTest {
       Northshire.withRecurringDuties(
           Northshire.FIRST,
           duty("audit", "Decisions audited", Optional.of("panel")),
-          duty("exercise", "Scrutiny exercise", Optional.empty()));
+          duty("exercise", "Scrutiny exercise", Optional.empty()),
+          duty(
+              "budget",
+              "Budget reviewed",
+              Optional.empty(),
+              new Owner.HolderOf("director", "Director")));
 
   private final MeetingScenario panel = MeetingScenario.under(FRAMEWORK, "panel");
   private final MeetingScenario none = MeetingScenario.under(FRAMEWORK, BodyFile.NO_BODY);
 
   /** Due two months after it was last done, and first by the end of February 2026. */
   public static RecurringDuty duty(String id, String name, Optional<String> body) {
+    return duty(id, name, body, new Owner.HolderOf("scrutineer", "Independent Scrutineer"));
+  }
+
+  private static RecurringDuty duty(String id, String name, Optional<String> body, Owner owner) {
     return new RecurringDuty(
         id,
         name,
         rule("NS-Q-01", "The scrutineer looks at it every two months."),
-        new Owner.HolderOf("scrutineer", "Independent Scrutineer"),
+        owner,
         List.of(),
         List.of(new FixedInterval(new Recurrence(new Months(2, false), true))),
         Optional.empty(),
@@ -104,8 +113,8 @@ public class RecurringDutyCompletionTest {
     @Test
     void as_the_business_unit_reports_it() {
       MeetingScenario after =
-          panel.by(PeopleFixtures.MANAGER).reports(at("Fri 27 Feb 2026 9:00"), done("audit"));
-      assertEquals(List.of("OPEN 2026-04-27"), statuses(after));
+          none.by(PeopleFixtures.MANAGER).reports(at("Fri 27 Feb 2026 9:00"), done("budget"));
+      assertTrue(after.last().effective());
     }
 
     @Test
@@ -133,13 +142,23 @@ public class RecurringDutyCompletionTest {
     @Test
     void to_the_business_unit_as_an_act_of_its_own() {
       assertTrue(
-          panel
-              .by(PeopleFixtures.MANAGER)
-              .isRefused(done("audit"))
+          none.by(PeopleFixtures.MANAGER)
+              .isRefused(done("budget"))
               .get(0)
               .remedy()
               .orElse("")
               .contains("record it as a past event"));
+    }
+
+    @Test
+    void to_the_business_unit_even_as_a_past_event_if_it_is_the_scrutineers() {
+      assertEquals(
+          Optional.of("Ask the Independent Scrutineer to record it."),
+          panel
+              .by(PeopleFixtures.MANAGER)
+              .isRefusedToReport(at("Fri 27 Feb 2026 9:00"), done("audit"))
+              .get(0)
+              .remedy());
     }
 
     @Test

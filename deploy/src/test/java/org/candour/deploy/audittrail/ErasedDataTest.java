@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Erased data is gone, and the audit trail still verifies")
 @Tag("database")
 class ErasedDataTest {
-  private static final String DUTY = "scrutiny-exercise";
+  private static final String DUTY = "restraint-reviewed";
 
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));

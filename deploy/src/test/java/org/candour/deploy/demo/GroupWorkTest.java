@@ -101,8 +101,30 @@ class GroupWorkTest {
     assertThat(states("assurance", "assurance-highlights")).contains("OPEN 2026-06-30");
     done(sentElsewhere(TODAY));
     assertThat(states("assurance", "assurance-highlights")).contains("KEPT 2026-06-30");
-    assertThat(casework.duties().of(SCRUTINEER, "assurance").orElseThrow().done().toString())
-        .contains("Item 4 of the minutes.");
+    BodyView read = casework.duties().of(SCRUTINEER, "assurance").orElseThrow();
+    assertThat(read.done().toString()).contains("Item 4 of the minutes.");
+    assertThat(read.obligations("assurance-highlights").toString())
+        .containsOnlyOnce("Done outside Candour, and recorded by Grace Adeyemi.");
+  }
+
+  @Test
+  void the_business_unit_clears_the_scrutineers_duty_only_from_a_released_client_with_a_flag() {
+    String duty = "scrutiny-exercise";
+    DutyCommand.DoDuty elsewhere = new DutyCommand.DoDuty(duty, Optional.of("See the minutes."));
+    assertThat(refusal(casework.duties().recordDone(MK, elsewhere, REPORTED)))
+        .contains("can only be recorded by the Independent");
+
+    BodyView accepted =
+        done(casework.duties().recordDone(MK, elsewhere, REPORTED.with(Strictness.PARTIAL)));
+    assertThat(accepted.mine()).doesNotContain(duty);
+    assertThat(BodyView.gaps(accepted.done().get(0)))
+        .containsExactly(
+            "Recorded by the business unit, not by the Independent Safeguarding Scrutineer.");
+    done(
+        casework
+            .duties()
+            .withdraw(
+                MK, new DutyCommand.TakeBackDuty(duty, accepted.done().get(0).sequence()), NOW));
   }
 
   @Test

@@ -33,6 +33,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.BodyVisibility;
@@ -79,6 +80,7 @@ public record RecurringDutyCalculator(
     Authority authority = Authority.at(now, data.history(), data.appointments());
     boolean member =
         authority.isScrutineer(by)
+            || (authority.isBusinessUnit(by) && !duties.isEmpty())
             || MeetingRecorders.includes(by, body, authority)
             || duties.stream().anyMatch(duty -> canDo(framework, by, duty));
     List<JournalEntry> visible =
@@ -90,7 +92,7 @@ public record RecurringDutyCalculator(
         today(),
         programme(body, history),
         duties,
-        dutyStatuses(framework, body, history),
+        withRecorders(framework, body, history, done(visible, true)),
         Optional.ofNullable(framework.bodies().get(body))
             .map(constitution -> constitution.agenda().items())
             .orElse(List.of()),
@@ -121,10 +123,47 @@ public record RecurringDutyCalculator(
         .toList();
   }
 
-  /** Permits the duty's owner, and the business unit, which may report on their behalf. */
+  /** Says of each occurrence that only work done elsewhere has met, who recorded that work. */
+  private List<RecurringObligation> withRecorders(
+      Framework framework, String body, DutyHistory history, List<JournalEntry> recorded) {
+    List<RecurringObligation> statuses = dutyStatuses(framework, body, history);
+    if (recorded.isEmpty()) {
+      return statuses;
+    }
+    List<RecurringObligation> byWorkAlone =
+        dutyStatuses(framework, body, withWork(history.withoutDone(), framework, body));
+    return statuses.stream()
+        .map(
+            status ->
+                status.isKept() && byWorkAlone.stream().noneMatch(status::isKeptAs)
+                    ? status.withNote(doneElsewhere(status, recorded))
+                    : status)
+        .toList();
+  }
+
+  private String doneElsewhere(RecurringObligation status, List<JournalEntry> recorded) {
+    return recorded.stream()
+        .filter(entry -> ((DutyEvent.DutyDone) entry.event()).duty().equals(status.id()))
+        // An occurrence can be met late, but an entry within its time is the likelier cause.
+        .max(
+            Comparator.comparing(
+                    (JournalEntry entry) -> !countsOn(entry).isAfter(status.expected().by()))
+                .thenComparing(RecurringDutyCalculator::countsOn))
+        .map(entry -> PersonNames.nameOf(data.names(), entry.metadata().by().person()))
+        .map(name -> "Done outside Candour, and recorded by " + name + ".")
+        .orElse("Done outside Candour.");
+  }
+
+  private static LocalDate countsOn(JournalEntry entry) {
+    return ((DutyEvent.DutyDone) entry.event())
+        .coveredUntil()
+        .orElse(entry.metadata().happened().day());
+  }
+
+  /** Permits the duty's owner, and the business unit unless the duty is to scrutinise it. */
   private boolean canDo(Framework framework, PersonId by, RecurringDuty duty) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
-    return authority.isBusinessUnit(by)
+    return (authority.isBusinessUnit(by) && !authority.isScrutiny(duty))
         || duty.owner()
             .isHeldBy(by, today(), framework.seats(authority.appointments(), Facts.none()));
   }
@@ -158,12 +197,18 @@ public record RecurringDutyCalculator(
                 storedPartnership ->
                     known.beginning(LondonTime.dayOf(storedPartnership.openedAt())))
             .orElse(known);
+    DutyHistory all = withWork(own, framework, body);
+    return dependsOnCases(framework, body) ? all.withCases(framework, openCases()) : all;
+  }
+
+  private DutyHistory withWork(DutyHistory history, Framework framework, String body) {
+    DutyHistory all = history;
     for (RecurringDuty duty : duties(framework, body).toList()) {
       if (duty.opens().isPresent()) {
-        own = own.withDone(duty.id(), work(duty).stream().flatMap(DutyWork::times).toList());
+        all = all.withDone(duty.id(), work(duty).stream().flatMap(DutyWork::times).toList());
       }
     }
-    return dependsOnCases(framework, body) ? own.withCases(framework, openCases()) : own;
+    return all;
   }
 
   private List<DutyWork> work(RecurringDuty duty) {

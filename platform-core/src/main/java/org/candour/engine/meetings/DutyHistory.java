@@ -72,6 +72,11 @@ public record DutyHistory(
     return new DutyHistory(meetings, all, occasions, live, begins);
   }
 
+  /** Returns a copy in which no duty was carried out. */
+  public DutyHistory withoutDone() {
+    return new DutyHistory(meetings, Map.of(), occasions, live, begins);
+  }
+
   /** Returns a copy that starts on this day. */
   public DutyHistory beginning(LocalDate day) {
     return new DutyHistory(meetings, done, occasions, live, Optional.of(day));

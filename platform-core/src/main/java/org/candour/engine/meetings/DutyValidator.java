@@ -127,25 +127,41 @@ record DutyValidator(
     return owner.isHeldBy(person(), authority.day(), authority.seats(framework, Facts.none()));
   }
 
-  /** The owner records the duty, or the business unit reports it on their behalf. */
+  /**
+   * The owner records the duty. The business unit may report it for them, unless it is scrutiny.
+   */
   private void requirePermissionToComplete(RecurringDuty duty) {
     Owner owner = duty.owner();
-    boolean reports = proposal.basis() == EntryBasis.REPORT || owner instanceof Owner.Outside;
-    if (!holds(owner) && !(isBusinessUnit() && reports)) {
+    if (holds(owner)) {
+      return;
+    }
+    Reason refusal =
+        Reason.authority(
+                "“"
+                    + duty.name()
+                    + "” can only be recorded by "
+                    + owner.displayText()
+                    + ". Your role does not include this task.")
+            .withRule(duty.rule());
+    boolean reports =
+        isBusinessUnit()
+            && (proposal.basis() == EntryBasis.REPORT || owner instanceof Owner.Outside);
+    if (authority.isScrutiny(duty)) {
+      Reason independent = refusal.withRemedy("Ask " + owner.displayText() + " to record it.");
+      if (reports) {
+        result.addStrictRefusal(
+            independent, "Recorded by the business unit, not by " + owner.displayText() + ".");
+      } else {
+        result.addViolation(independent);
+      }
+    } else if (!reports) {
       result.addViolation(
-          Reason.authority(
-                  "“"
-                      + duty.name()
-                      + "” can only be recorded by "
+          refusal.withRemedy(
+              isBusinessUnit()
+                  ? "If it has already been done, record it as a past event with the date."
+                  : "Ask "
                       + owner.displayText()
-                      + ". Your role does not include this task.")
-              .withRule(duty.rule())
-              .withRemedy(
-                  isBusinessUnit()
-                      ? "If it has already been done, record it as a past event with the date."
-                      : "Ask "
-                          + owner.displayText()
-                          + ", or ask the business unit to record it if it has been done."));
+                      + ", or ask the business unit to record it if it has been done."));
     }
   }
 

@@ -16,4 +16,26 @@ public record RecurringObligation(
     Rule rule,
     String responsibleParty,
     String owesName,
-    ExpectedOccurrence expected) {}
+    ExpectedOccurrence expected) {
+
+  public boolean isKept() {
+    return expected.state() == ExpectedOccurrence.State.KEPT;
+  }
+
+  /** Whether another status shows the same occurrence as done. */
+  public boolean isKeptAs(RecurringObligation other) {
+    return other.isKept() && other.id.equals(id) && other.expected.by().equals(expected.by());
+  }
+
+  /** Returns a copy whose explanation opens with this sentence. */
+  public RecurringObligation withNote(String sentence) {
+    return new RecurringObligation(
+        id,
+        name,
+        rule,
+        responsibleParty,
+        owesName,
+        new ExpectedOccurrence(
+            expected.state(), expected.by(), sentence + " " + expected.message()));
+  }
+}

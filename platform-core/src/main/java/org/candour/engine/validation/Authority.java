@@ -21,6 +21,7 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.tenancy.PersonId;
@@ -106,6 +107,16 @@ public record Authority(Optional<Framework> framework, Appointments appointments
                 step.owner() instanceof Owner.HolderOf holder
                     && postsOf(person).contains(holder.post()))
         .isPresent();
+  }
+
+  /** Whether a duty is independent scrutiny, which those scrutinised may not record as done. */
+  public boolean isScrutiny(RecurringDuty duty) {
+    return duty.owner() instanceof Owner.HolderOf holder
+        && (scrutineerPosts().contains(holder.post())
+            || framework
+                .flatMap(version -> duty.opens().flatMap(version::pathway))
+                .flatMap(ScrutinyRules::reportStep)
+                .isPresent());
   }
 
   /** Returns everyone in the business unit. */

@@ -57,6 +57,7 @@ public class StandingDutyController extends AbstractController {
       ReasonView rule,
       String action,
       String back,
+      boolean canRecord,
       boolean opensWork,
       List<Link> underWay,
       List<Option> periods) {}
@@ -149,6 +150,7 @@ public class StandingDutyController extends AbstractController {
             ReasonView.of(duty.rule()),
             DutyPanel.url(caller, id),
             returnUrl(caller, view),
+            view.mine().contains(id),
             duty.opens().isPresent(),
             view.workUnderWay(id).stream()
                 .map(

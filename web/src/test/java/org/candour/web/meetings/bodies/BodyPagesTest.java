@@ -210,6 +210,12 @@ class BodyPagesTest {
   void offer_to_record_a_duty_only_to_its_owner() {
     assertTrue(page(SCRUTINEER).contains("/duties/audit\""));
     assertFalse(page(MANAGER).contains("/duties/audit\""));
+    assertThat(
+            TestPageRenderer.refused(
+                StandingDutyController.completionFlow(caller(MANAGER), view(MANAGER), "audit"),
+                TestPageRenderer.formData("note", "See the minutes.")))
+        .contains("You cannot record this task. Ask the Examiner.")
+        .doesNotContain("<textarea");
     assertTrue(page(SCRUTINEER).contains("Overdue by 44 days"), page(SCRUTINEER));
   }
 
@@ -218,7 +224,7 @@ class BodyPagesTest {
     assertTrue(submit(SCRUTINEER, done()) instanceof Ruling.Admitted);
     String page = page(SCRUTINEER);
 
-    assertTrue(page.contains("by Sam Rao"), page);
+    assertTrue(page.contains("Done outside Candour, and recorded by Sam Rao"), page);
     assertTrue(page.contains("Twelve of &lt;them&gt;."), page);
     assertTrue(page.contains("/duties/audit/1/back"), page);
     assertFalse(page.contains("Overdue"), page);
