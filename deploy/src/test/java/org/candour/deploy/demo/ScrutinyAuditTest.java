@@ -508,8 +508,14 @@ class ScrutinyAuditTest {
         .extracting(ScrutinyAuditView.Recommendation::answer)
         .containsExactly(Optional.of("Action agreed"), Optional.empty());
     assertThat(next.previous().get(0).actions().get(0)).startsWith("Add a prompt");
-    assertThat(audits.report(user("kent", "steven-barnes"), next.previous().get(0).audit()))
-        .isPresent();
+    assertThat(
+            audits
+                .report(user("kent", "steven-barnes"), next.previous().get(0).audit())
+                .orElseThrow()
+                .document()
+                .toString())
+        .contains(
+            "The sample was 1 of the 1 decided case that the auditor could read, chosen at random. Imported reviews, and cases that the auditor cannot read, are not eligible.");
     assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
         .isEmpty();
     long sample = casework.scrutiny().samples(DIANE).orElseThrow().get(0).sequence();
@@ -652,7 +658,8 @@ class ScrutinyAuditTest {
           .contains(
               "Purpose",
               "1 January 2019 to 31 December 2019",
-              "There were no decided reviews to audit. The report makes 1 recommendation.")
+              "There were no decided reviews to audit. " + SamplingFrame.NOT_AUDITABLE,
+              "The report makes 1 recommendation.")
           .doesNotContain("Findings", "None.");
       assertThat(audits.paper(chair, audit).orElseThrow().title()).doesNotContain(audit);
 

@@ -22,6 +22,10 @@ import org.candour.engine.participants.AccessRecord;
 @Stored
 public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> concept) {
 
+  /** Explains why an audit's population can be smaller than the decisions on the overview. */
+  public static final String NOT_AUDITABLE =
+      "Imported reviews, and cases that the auditor cannot read, are not eligible.";
+
   /**
    * Returns whether a case is in the population for a person, as known at an instant. A case in
    * which they have a conflict of interest is not.

@@ -29,7 +29,8 @@ public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) 
 
   /** Says so in a sentence or two. */
   public String displayText() {
-    String eligible = "You can sample from " + frame.decided(count) + ".";
+    String eligible =
+        "You can sample from " + frame.decided(count) + ". " + SamplingFrame.NOT_AUDITABLE;
     if (auditedBefore == 0) {
       return eligible;
     }

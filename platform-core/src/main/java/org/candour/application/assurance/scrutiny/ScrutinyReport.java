@@ -20,6 +20,7 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.scrutiny.SamplingFrame;
 
 /**
  * An audit's report: the author's draft, or the version that was submitted. It gives totals and no
@@ -174,8 +175,12 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
     return Stream.of(
             Optional.of(
                 share(WorksheetTotals.AUDITED)
-                    .map(share -> "The audit covered " + share + " in a random sample.")
+                    .flatMap(share -> total(WorksheetTotals.SAMPLE))
+                    .map(sample -> "The sample was " + sample + ".")
                     .orElse("There were no decided reviews to audit.")),
+            Optional.of(SamplingFrame.NOT_AUDITABLE),
+            share(WorksheetTotals.AUDITED)
+                .map(share -> "The audit covered " + share + " in the sample."),
             share(WorksheetTotals.ON_TIME)
                 .map(share -> "The decision was made on time in " + share + "."),
             share(WorksheetTotals.SAME_BLIND)
@@ -196,11 +201,16 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
 
   /** Returns a total as a phrase, such as "4 of 5 cases", without the note that may follow it. */
   private Optional<String> share(String label) {
+    return total(label)
+        .map(text -> text.split("\\.", 2)[0])
+        .map(share -> share + (share.endsWith(" of 1") ? " case" : " cases"));
+  }
+
+  private Optional<String> total(String label) {
     return section(SAMPLE).lines().stream()
         .filter(line -> line.label().equals(label))
         .findFirst()
-        .map(line -> line.text().split("\\.", 2)[0])
-        .map(share -> share + (share.endsWith(" of 1") ? " case" : " cases"));
+        .map(Section.Line::text);
   }
 
   private Section section(String id) {

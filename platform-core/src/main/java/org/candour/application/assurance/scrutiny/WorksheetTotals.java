@@ -19,6 +19,7 @@ import org.candour.domain.rule.Sentence;
 /** Totals an audit's completed worksheets. A case that is still blind is never among them. */
 record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
   // Submitted reports store these labels, and their summaries find the totals by them.
+  static final String SAMPLE = "Sample";
   static final String AUDITED = "Cases audited";
   static final String SAME_BLIND = "Same decision reached blind";
   static final String ON_TIME = "Decided within the time limit";
@@ -30,7 +31,7 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
         new Section.Line(
             "Type of review", sample.concept().map(Sentence::capitalise).orElse("All types")));
     if (sample.drawn().isEmpty()) {
-      lines.add(new Section.Line("Sample", "There were no decided reviews to audit."));
+      lines.add(new Section.Line(SAMPLE, "There were no decided reviews to audit."));
       return lines;
     }
     ReviewType type = audit.review().type();
@@ -41,7 +42,7 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
             .toList();
     lines.add(
         new Section.Line(
-            "Sample",
+            SAMPLE,
             sample.drawn().size()
                 + " of the "
                 + Plural.count(sample.population(), "decided case")

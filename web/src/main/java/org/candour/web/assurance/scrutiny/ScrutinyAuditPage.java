@@ -53,7 +53,9 @@ public record ScrutinyAuditPage(
         new AnswerLine(
             "Chosen from",
             new SamplingFrame(sample.from(), sample.to(), sample.concept())
-                .decided(sample.population())),
+                    .decided(sample.population())
+                + ". "
+                + SamplingFrame.NOT_AUDITABLE),
         new AnswerLine("Seed", sample.seed()),
         new AnswerLine(
             "Method",
