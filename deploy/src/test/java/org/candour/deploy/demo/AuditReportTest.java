@@ -28,6 +28,7 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.deploy.admin.InstallationFixture;
@@ -170,6 +171,18 @@ class AuditReportTest {
             List.of(new ErasureCommand.Erase.Answer(finding, LearningEvent.FINDING)), "Asked to."));
     assertThat(text(DUDLEY, NEGLECT)).doesNotContain("Patterns");
     assertThat(RetentionStatus.personal(versions(DUDLEY, NEGLECT).get(0))).isEmpty();
+  }
+
+  @Test
+  void a_draft_marks_unwritten_findings_and_gives_every_reader_the_number_of_open_concerns() {
+    done(demo.casework.cases().execute(DUDLEY, NEGLECT, step("learning-event"), NOW));
+
+    assertThat(text(DUDLEY, NEGLECT))
+        .contains(
+            "1 urgent concern raised in the audit is still open",
+            "Findings|" + SectionedDocument.UNWRITTEN)
+        .doesNotContain("missing episodes")
+        .isEqualTo(text(user("dudley", "tessa-crane"), NEGLECT));
   }
 
   @Test

@@ -73,8 +73,17 @@ public record AuditReport(
 
   /** Returns the sections that have something to show. */
   public List<SectionedDocument.Section> printed() {
+    return printed(false);
+  }
+
+  /** A draft also marks each section that must be written before it can be sent. */
+  private List<SectionedDocument.Section> printed(boolean draft) {
     return sections.stream()
-        .map(Section::printed)
+        .map(
+            section ->
+                draft && section.gaps().stream().anyMatch(SectionGap::blocking)
+                    ? section.printed().orElse(SectionedDocument.UNWRITTEN)
+                    : section.printed())
         .filter(section -> !section.passages().isEmpty())
         .toList();
   }
@@ -138,7 +147,7 @@ public record AuditReport(
 
   GeneratedPaper toPaper(Letterhead letterhead, boolean draft) {
     List<Passage> passages = new ArrayList<>();
-    for (SectionedDocument.Section section : printed()) {
+    for (SectionedDocument.Section section : printed(draft)) {
       boolean summary = section.id().equals(AuditReportTemplate.SUMMARY);
       passages.add(new Passage.Chapter(section.heading(), !summary));
       passages.addAll(section.passages());

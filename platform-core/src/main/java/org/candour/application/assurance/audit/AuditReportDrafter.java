@@ -17,6 +17,7 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
 import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -24,6 +25,7 @@ import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.AuditFields;
+import org.candour.engine.audit.UrgentConcern;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
 import org.candour.engine.text.FrameworkNames;
@@ -39,8 +41,11 @@ final class AuditReportDrafter {
   private final AuditResults results;
   private final ActionPlan plan;
   private final List<ReviewFinding> findings;
+  private final long openConcerns;
 
-  private AuditReportDrafter(AuditView current, StepStatus step, List<JournalEntry> entries) {
+  private AuditReportDrafter(
+      AuditView current, StepStatus step, List<JournalEntry> entries, long openConcerns) {
+    this.openConcerns = openConcerns;
     this.view = current.asIn(entries);
     this.step = step;
     this.journal = Journal.of(entries);
@@ -51,8 +56,14 @@ final class AuditReportDrafter {
             .findings().stream().filter(finding -> !finding.text().isEmpty()).toList();
   }
 
-  /** Empty unless the reader {@linkplain AuditView#hasReport may read one}. */
-  static Optional<AuditReport> draft(RequestContext request, AuditView view) {
+  /**
+   * Empty unless the reader {@linkplain AuditView#hasReport may read one}.
+   *
+   * @param whole the audit's whole journal, used only to count concerns, so that every reader gets
+   *     the same report whether or not they may read them
+   */
+  static Optional<AuditReport> draft(
+      RequestContext request, AuditView view, List<JournalEntry> whole) {
     if (!view.hasReport()) {
       return Optional.empty();
     }
@@ -64,7 +75,13 @@ final class AuditReportDrafter {
         matter.history().stream()
             .filter(entry -> entry.sequence() <= last || restoresErasedText(entry, matter))
             .toList();
-    AuditReportDrafter drafter = new AuditReportDrafter(view, step, entries);
+    long openConcerns =
+        UrgentConcern.in(
+                Journal.of(whole.stream().filter(entry -> entry.sequence() <= last).toList()))
+            .stream()
+            .filter(UrgentConcern::isOpen)
+            .count();
+    AuditReportDrafter drafter = new AuditReportDrafter(view, step, entries, openConcerns);
     Authority authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
     boolean owner =
@@ -150,7 +167,19 @@ final class AuditReportDrafter {
     figure(findings(false).size(), "area to improve", "areas to improve").ifPresent(figures::add);
     figure(findings(true).size(), "example of good practice", "examples of good practice")
         .ifPresent(figures::add);
-    return List.of(new Passage.Lead(results.purpose()), new Passage.KeyFigures(figures));
+    List<Passage> passages =
+        new ArrayList<>(
+            List.of(new Passage.Lead(results.purpose()), new Passage.KeyFigures(figures)));
+    if (openConcerns > 0) {
+      passages.add(
+          new Passage.Words(
+              "At the date of this report, "
+                  + Plural.count(openConcerns, "urgent concern")
+                  + " raised in the audit "
+                  + Plural.choose(openConcerns, "is", "are")
+                  + " still open."));
+    }
+    return passages;
   }
 
   /** Empty for none, because "0 areas to improve" would read as a verdict. */

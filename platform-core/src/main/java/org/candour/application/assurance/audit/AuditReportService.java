@@ -166,6 +166,7 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
 
   private static Optional<AuditReport> report(
       RequestContext request, RequestContext.OpenedCase opened) {
-    return AuditView.of(request, opened).flatMap(view -> AuditReportDrafter.draft(request, view));
+    return AuditView.of(request, opened)
+        .flatMap(view -> AuditReportDrafter.draft(request, view, opened.journal().entries()));
   }
 }

@@ -98,7 +98,7 @@ public record PeriodReportView(
               .withText(text)
               .with(byline().stream().toList());
       if (isMissing() && draft) {
-        return printed.orElse("[The text of this section has not been written.]");
+        return printed.orElse(SectionedDocument.UNWRITTEN);
       }
       return printed;
     }
