@@ -86,7 +86,8 @@ public record ReportBlock(
     if (passage instanceof Passage.Note
         && index > 0
         && passages.get(index - 1) instanceof Passage.Picture) {
-      return next instanceof Passage.Table && isShort(next);
+      // With its table too, a chart could leave half of the page before it empty.
+      return false;
     }
     boolean caption =
         passage instanceof Passage.Words

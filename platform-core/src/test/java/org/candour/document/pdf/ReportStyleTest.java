@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.interactive.action.PDActionGoTo;
@@ -24,6 +26,8 @@ import org.apache.poi.xwpf.usermodel.ParagraphAlignment;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
+import org.candour.document.chart.BarGrid;
+import org.candour.document.chart.Chart;
 import org.candour.document.convert.LibreOffice;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,6 +164,28 @@ class ReportStyleTest {
     assertThat(ReportBlock.of(passages))
         .extracting(ReportBlock::keepWithNext)
         .containsExactly(true, false, false);
+  }
+
+  @Test
+  void chartMayBePartedFromItsTableButNotFromItsNote() {
+    BarGrid.Line line = new BarGrid.Line("Police", List.of(OptionalLong.of(2)), false);
+    Chart chart =
+        new Chart(
+            "Actions",
+            "2 are open",
+            Optional.of(new BarGrid(List.of("Open"), List.of(line))),
+            List.of("Agency", "Open"),
+            List.of(List.of("Police", "2")),
+            "Counted today.");
+
+    assertThat(
+            ReportBlock.of(
+                Stream.concat(
+                        chart.toPassages().stream(),
+                        Stream.of(new Passage.Words("More. ".repeat(300))))
+                    .toList()))
+        .extracting(ReportBlock::keepWithNext)
+        .containsExactly(true, true, false, false, false);
   }
 
   @Test
