@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.cases.CaseView;
@@ -96,7 +97,7 @@ class AnnualReportPaperTest {
         .containsOnlyOnce(Measure.DECISIONS.definition())
         .containsOnlyOnce(Measure.ACTIONS_COMPLETED.definition())
         .contains("review: 1 decision.")
-        .doesNotContain("withheld", "fewer than", "Review 1", "OLD-");
+        .doesNotContain("withheld", "fewer than", "Review 1", "OLD-", "We concluded");
   }
 
   @Test
@@ -114,13 +115,57 @@ class AnnualReportPaperTest {
             "We published no reviews this year",
             "Published April 2019",
             "Concerns were not shared.",
-            "We concluded 1 review.",
+            "We concluded 1 review, which has been published.",
             "On 31 March 2019, 1 action was in progress",
             Measure.ACTIONS_OPEN.definition(),
             "[Agree a protocol., Maple, NHS Black Country Integrated Care Board, April 2019]");
     assertThat(paper(DUDLEY, 2019).toString())
         .contains("We published 1 review this year", "We began the period with 1 open referral.")
         .doesNotContain("We concluded");
+  }
+
+  @Test
+  void promises_no_findings_of_a_review_that_has_been_published_or_finished_since() {
+    LocalDate received = LocalDate.of(2013, 1, 7);
+    fixture.importPublished(
+        DUDLEY, 1, "safeguarding-adult-review", "sar", received, ActionSummary.Status.IN_PROGRESS);
+    assertThat(paper(DUDLEY, 2012).toString())
+        .containsSubsequence(
+            "We have published 1 review from this period since it ended",
+            "Published August 2013",
+            "On 31 March 2013, 1 review was under way. It has since been published.");
+
+    fixture.importReviews(DUDLEY, 1, "safeguarding-adult-review", "sar", received);
+    assertThat(paper(DUDLEY, 2012).toString())
+        .contains("1 has since been published. 1 has since finished without a public report.")
+        .doesNotContain("We will report");
+    assertThat(paper(DUDLEY, 2026).toString()).contains("We will report");
+  }
+
+  @Test
+  void says_which_decisions_timeliness_leaves_out() throws Exception {
+    try (ReportingFixture own = new ReportingFixture("stockport")) {
+      TenantUser unit = user("stockport", "fiona-grant");
+      own.importReviews(unit, 2, "case-referral", "malr", LocalDate.of(2025, 5, 6));
+      own.importReviews(unit, 1, "case-referral", "malr", LocalDate.of(2026, 4, 7));
+      Function<Integer, String> text =
+          year ->
+              own.casework
+                  .periodReports()
+                  .paper(unit, new ReportKey("partners-yearly-report", year + "-04"))
+                  .orElseThrow()
+                  .toString();
+
+      assertThat(text.apply(2025))
+          .containsSubsequence(
+              "We could not measure whether decisions were on time",
+              "Not counted: 2 decisions without a time limit or an exact date.");
+      assertThat(text.apply(2026))
+          .containsSubsequence(
+              "considered on time",
+              "Not counted: 1 decision without a time limit or an exact date",
+              "Contents");
+    }
   }
 
   @Test

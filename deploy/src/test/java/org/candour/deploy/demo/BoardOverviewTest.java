@@ -198,7 +198,7 @@ class BoardOverviewTest {
 
     assertThat(text(whole))
         .contains(risk + " (RISK-2026-0001)", "Audit the rota.", "Not quoted")
-        .doesNotContain(name, "Restricted");
+        .doesNotContain(name, "Restricted", "not shown");
     assertThat(text(restricted))
         .as("for the owner of these two actions")
         .contains("Audit the rota.", "Not quoted", "Restricted")
@@ -206,6 +206,13 @@ class BoardOverviewTest {
     assertThat(ownersAndDates(restricted))
         .isEqualTo(ownersAndDates(whole))
         .hasSize(overviews.overdueActions(MK).orElseThrow().count());
+  }
+
+  @Test
+  void a_members_board_paper_counts_the_decisions_that_they_cannot_open() {
+    assertThat(text(paper(user("mk-together", "owen-pritchard"), false)))
+        .contains("For the board to decide", "1 item is not shown in this copy")
+        .doesNotContain("RISK-");
   }
 
   @Test
@@ -332,6 +339,13 @@ class BoardOverviewTest {
     assertThat(fixture.render(log.caller(), "board/log.vm", ReviewLogPage.of(log)))
         .contains("Safeguarding Adult Review", "Scrutineer: awaited");
     assertThat(workbook.size()).isPositive();
+    Function<String, Integer> rows =
+        state -> (int) log.entries().stream().filter(row -> row.fullReview().equals(state)).count();
+    assertThat(rows.apply("No")).isPositive();
+    assertThat(log.totals())
+        .contains(
+            new Total(Measure.REVIEWS_CONCLUDED, rows.apply("Concluded in 2026 to 2027")),
+            new Total(Measure.REVIEWS_UNDER_WAY, rows.apply("Under way")));
   }
 
   @Test

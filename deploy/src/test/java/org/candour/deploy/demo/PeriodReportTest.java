@@ -515,6 +515,23 @@ class PeriodReportTest {
   }
 
   @Test
+  void a_highlight_report_gives_its_scope_when_the_partnership_has_more_actions() {
+    LocalDate received = LocalDate.of(1998, 5, 6);
+    fixture.importReviews(MK, 2, "adult-rapid-review", "sar", received);
+    fixture.importReviews(MK, 1, "child-death-review", "", received);
+
+    assertThat(
+            reports
+                .paper(MK, new ReportKey("review-highlight-report", "1998-10"))
+                .orElseThrow()
+                .toString())
+        .containsSubsequence(
+            "We completed 2 actions",
+            "This counts only actions from: ",
+            "The whole partnership had 3.");
+  }
+
+  @Test
   void a_highlight_report_goes_to_the_partnership_and_omits_its_empty_sections() {
     ReportKey key = start(MK, "delivery-highlight-report", "2005-07");
     writeAll(DELIVERY, key);

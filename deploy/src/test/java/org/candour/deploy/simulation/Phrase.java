@@ -18,7 +18,7 @@ record Phrase(Pattern pattern, List<Measure> measures) {
           of("# of \\d+ referrals? (\\w+ )?considered on time", Measure.ON_TIME),
           of("of # referrals? (\\w+ )?considered on time", Measure.ON_TIME, Measure.LATE),
           of("We considered # referral", Measure.ON_TIME),
-          of("# time limits? missed", Measure.LATE),
+          of("# referrals? considered late", Measure.LATE),
           of("missed its own limit in #", Measure.LATE),
           of("# (full )?reviews? (\\w+ )?(under way|past)", Measure.REVIEWS_UNDER_WAY),
           of("We published # review", Measure.REVIEWS_PUBLISHED),

@@ -107,11 +107,21 @@ record BoardPaper(
     if (figures.day().isBefore(summaries.day())) {
       return List.of();
     }
-    List<Passage> items =
-        WaitingItems.forBoard(request, summaries).decisions().stream()
-            .map(decision -> decision.item(quotations))
-            .<Passage>map(item -> new Passage.RunIn(item.title() + ".", " " + item.detail()))
-            .toList();
+    WaitingItems waiting = WaitingItems.forBoard(request, summaries);
+    List<Passage> items = new ArrayList<>();
+    for (WaitingItems.Decision decision : waiting.decisions()) {
+      BoardOverview.Item item = decision.item(quotations);
+      items.add(new Passage.RunIn(item.title() + ".", " " + item.detail()));
+    }
+    int unopened = waiting.countUnopened();
+    if (unopened > 0) {
+      items.add(
+          new Passage.Words(
+              Plural.count(unopened, "item is", "items are")
+                  + " not shown in this copy, because you cannot open "
+                  + Plural.choose(unopened, "it", "them")
+                  + ". Ask the business unit."));
+    }
     return items.isEmpty()
         ? List.of()
         : List.of(new Passage.Panel("For the board to decide", "", items));
@@ -152,14 +162,16 @@ record BoardPaper(
         new ReviewSummaries(summaries.day(), List.of(), row -> ReviewSummaries.Access.COUNTED);
     TimelinessChart timeliness = new TimelinessChart(figures, anyone, request.data().calendar());
     return List.of(
-        forPublication ? headlineOf(reviews) : reviews,
+        forPublication ? headlineOf(reviews, "") : reviews,
         new ActionChart(register(), figures).chart(),
         new ThemeChart(new ThemeIndex(request), figures, SmallNumbers.PROTECTED).chart(),
-        forPublication ? headlineOf(timeliness.chart()) : timeliness.byType());
+        forPublication
+            ? headlineOf(timeliness.chart(), figures.timelinessCaveat())
+            : timeliness.byType());
   }
 
-  private static Chart headlineOf(Chart chart) {
-    return Chart.empty(chart.topic(), chart.headline(), "");
+  private static Chart headlineOf(Chart chart, String note) {
+    return Chart.empty(chart.topic(), chart.headline(), note);
   }
 
   private Register register() {

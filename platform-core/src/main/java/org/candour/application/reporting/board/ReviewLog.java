@@ -1,6 +1,7 @@
 package org.candour.application.reporting.board;
 
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -40,16 +42,23 @@ public record ReviewLog(
           "Endorsement",
           "First time limit",
           "Signed off",
-          "Published");
+          "Published",
+          "Full review");
 
   private static final int COLUMN_WIDTH = 28;
 
   /**
    * One review, with the answers of those who endorse its decision.
    *
+   * @param fullReview where it stands as a full review, or that it is not one
    * @param openable whether the reader may open its page
    */
-  public record Entry(ReviewSummary review, String endorsement, boolean openable, LocalDate today) {
+  public record Entry(
+      ReviewSummary review,
+      String endorsement,
+      String fullReview,
+      boolean openable,
+      LocalDate today) {
 
     public String outcome() {
       return review.decision().map(ReviewSummary.Decision::label).orElse("");
@@ -88,7 +97,8 @@ public record ReviewLog(
           endorsement,
           timeliness(),
           day(review.signedOff()),
-          day(review.published()));
+          day(review.published()),
+          fullReview);
     }
 
     private static Object day(Optional<LocalDate> day) {
@@ -104,6 +114,7 @@ public record ReviewLog(
                     !review.received().isAfter(year.last())
                         && review.ended().filter(year.first()::isAfter).isEmpty())
             .toList();
+    Figures figures = Figures.of(request.caller().framework(), summaries, year);
     List<Entry> entries =
         all.stream()
             .filter(summaries::canSee)
@@ -112,6 +123,7 @@ public record ReviewLog(
                     new Entry(
                         summaries.forDisplay(review),
                         endorsement(request, review),
+                        fullReview(figures, review),
                         summaries.canOpen(review),
                         summaries.day()))
             .toList();
@@ -120,9 +132,21 @@ public record ReviewLog(
         year,
         entries,
         all.size() - entries.size(),
-        new FigureQuery(request)
-            .totals(
-                Figures.of(request.caller().framework(), summaries, year), Measure.FOR_THE_BOARD));
+        new FigureQuery(request).totals(figures, Measure.FOR_THE_BOARD));
+  }
+
+  /** Other reviews are signed off too, so this shows which rows the totals count. */
+  private static String fullReview(Figures figures, ReviewSummary review) {
+    if (!figures.fullReviews().isStatutoryOrDiscretionary(review)) {
+      return "No";
+    }
+    Month yearBegins = figures.period().start().getMonth();
+    return FullReviews.concluded(review)
+        .map(
+            day ->
+                "Concluded in "
+                    + ReportPeriod.containing(day, yearBegins, ReportPeriod.YEAR).label())
+        .orElse(review.isRunning() ? "Under way" : "Ended unfinished");
   }
 
   private static String endorsement(RequestContext request, ReviewSummary review) {

@@ -40,21 +40,16 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
             .flatMap(measure -> figures.rows(measure).stream())
             .sorted(Comparator.comparingInt(this::used))
             .toList();
-    int unmeasured = figures.only(review -> review.limit().isEmpty()).count(Measure.DECISIONS);
-    String leftOut =
-        unmeasured == 0
-            ? ""
-            : " Not counted: "
-                + Plural.count(unmeasured, "decision")
-                + " without a time limit or an exact date.";
+    String caveat = figures.timelinessCaveat();
     if (measured.isEmpty()) {
       return Chart.empty(
           topic,
-          unmeasured == 0
+          figures.only(review -> review.limit().isEmpty()).count(Measure.DECISIONS) == 0
               ? "No referral was due to be considered"
               : "A time limit is not set for these decisions",
-          leftOut.strip());
+          caveat);
     }
+    String leftOut = caveat.isEmpty() ? "" : " " + caveat;
     String people =
         CountedRow.people(measured, "counted here")
             .filter(text -> measured.stream().map(CountedRow::review).allMatch(reader::canSee))

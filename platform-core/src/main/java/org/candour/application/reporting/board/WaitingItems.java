@@ -123,9 +123,21 @@ final class WaitingItems {
 
   /** Returns the decisions that can be made now, most urgent first. */
   List<Decision> decisions() {
+    return decisionsIn(summaries::canOpen);
+  }
+
+  /**
+   * Counts the decisions in records that the reader cannot open. It leaves out those in which they
+   * have a conflict of interest, because the count would tell them how that case stands.
+   */
+  int countUnopened() {
+    return decisionsIn(row -> summaries.access(row) == ReviewSummaries.Access.COUNTED).size();
+  }
+
+  private List<Decision> decisionsIn(Predicate<ReviewSummary> wanted) {
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
         summaries.includingConflicts().stream()
-            .filter(row -> !row.imported() && row.isRunning() && summaries.canOpen(row))
+            .filter(row -> !row.imported() && row.isRunning() && wanted.test(row))
             .collect(
                 Collectors.toMap(
                     row -> new SummaryRepository.ReviewKey(row.subject(), row.review()),

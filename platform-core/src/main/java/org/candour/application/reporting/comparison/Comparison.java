@@ -138,7 +138,7 @@ public record Comparison(
         List.of(
             keyFigure(Measure.REFERRALS, "referral", "received"),
                 keyFigure(Measure.DECISIONS, "decision", "made"),
-            keyFigure(Measure.LATE, "time limit", "missed"),
+            keyFigure(Measure.LATE, "referral", "considered late"),
                 keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue")));
   }
 

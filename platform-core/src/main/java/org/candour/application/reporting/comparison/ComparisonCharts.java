@@ -229,7 +229,19 @@ record ComparisonCharts(Comparison comparison) {
                     List.of(Tone.SKY, Tone.RED),
                     "referral")),
         columns,
-        isOfOneType() ? "Work that is not yet done has no dot." : "");
+        (timelinessCaveats() + (isOfOneType() ? " Work that is not yet done has no dot." : ""))
+            .strip());
+  }
+
+  private String timelinessCaveats() {
+    List<String> sentences = new ArrayList<>();
+    for (PartnershipFigures each : all()) {
+      String caveat = each.figures().timelinessCaveat();
+      if (!caveat.isEmpty()) {
+        sentences.add(each.shortName() + ". " + caveat);
+      }
+    }
+    return String.join(" ", sentences);
   }
 
   private static int measured(PartnershipFigures figures) {
@@ -373,7 +385,9 @@ record ComparisonCharts(Comparison comparison) {
   /** Only concerns that were found have a column. */
   Chart concerns() {
     String name = "Concerns in live cases";
-    String note = "Imported history does not record concerns.";
+    String note =
+        "These cover the deadline of every step, but not imported history, which does not record"
+            + " concerns. So they differ from the referrals that were considered late.";
     List<Measure> found =
         Stream.of(Concern.values()).map(Measure::of).filter(measure -> !hasNo(measure)).toList();
     return found.stream()

@@ -2,13 +2,20 @@ package org.candour.application.reporting.figures;
 
 import java.time.LocalDate;
 import java.time.Month;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
@@ -85,6 +92,51 @@ public record Figures(
               action ->
                   action.effect().map(ActionSummary.Effect::checked).filter(period::contains));
     };
+  }
+
+  /**
+   * Says why the referrals that were on time or late do not add up to the decisions. Empty if they
+   * are the same referrals.
+   */
+  public String timelinessCaveat() {
+    Set<ReviewSummary> measured = reviewsIn(Measure.ON_TIME, Measure.LATE);
+    Set<ReviewSummary> decided = reviewsIn(Measure.DECISIONS);
+    Map<String, Long> leftOut =
+        decided.stream()
+            .filter(review -> !measured.contains(review))
+            .collect(
+                Collectors.groupingBy(this::whyUnmeasured, TreeMap::new, Collectors.counting()));
+    long undecided = measured.stream().filter(review -> !decided.contains(review)).count();
+    List<String> sentences = new ArrayList<>();
+    if (!leftOut.isEmpty()) {
+      sentences.add(
+          leftOut.entrySet().stream()
+              .map(why -> Plural.count(why.getValue(), "decision") + " " + why.getKey())
+              .collect(Collectors.joining("; ", "Not counted: ", ".")));
+    }
+    if (undecided > 0) {
+      sentences.add(
+          "Also counted: "
+              + Plural.count(undecided, "referral")
+              + " with no decision in the period.");
+    }
+    return String.join(" ", sentences);
+  }
+
+  private Set<ReviewSummary> reviewsIn(Measure... measures) {
+    return Stream.of(measures)
+        .flatMap(measure -> rows(measure).stream())
+        .map(CountedRow::review)
+        .collect(Collectors.toSet());
+  }
+
+  private String whyUnmeasured(ReviewSummary review) {
+    if (review.limit().isEmpty()) {
+      return "without a time limit or an exact date";
+    }
+    return limitMetOn(review).or(() -> limitMissedOn(review)).isPresent()
+        ? "whose time limit was met or missed in another period"
+        : "whose first stage had neither ended nor run past its time limit";
   }
 
   public ActionGroups actions() {

@@ -11,6 +11,7 @@ import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.reports.PeriodReportStatus;
@@ -26,7 +27,8 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     boolean partOfTotal =
         draft.isPublic() && rows.size() < draft.figures.count(Measure.ACTIONS_COMPLETED);
     return list(
-        table("action taken", "Actions completed", "Completed").defining(Measure.ACTIONS_COMPLETED),
+        counting(
+            table("action taken", "Actions completed", "Completed"), Measure.ACTIONS_COMPLETED),
         rows,
         row -> ReportPeriod.monthOf(row.day()),
         "We completed "
@@ -37,8 +39,9 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
   ReportTable overdue() {
     List<CountedRow> rows = figures.rows(Measure.ACTIONS_OVERDUE);
     return list(
-        table("overdue actions", "Actions overdue at the end of the period", "Was due")
-            .defining(Measure.ACTIONS_OVERDUE),
+        counting(
+            table("overdue actions", "Actions overdue at the end of the period", "Was due"),
+            Measure.ACTIONS_OVERDUE),
         rows,
         ActionLists::due,
         Headlines.onDay(draft.asAt()) + Headlines.were(rows.size(), "action") + " overdue");
@@ -47,8 +50,9 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
   ReportTable intended() {
     List<CountedRow> rows = figures.rows(Measure.ACTIONS_OPEN);
     return list(
-        table("intended actions", "Actions in progress at the end of the period", "Due")
-            .defining(Measure.ACTIONS_OPEN),
+        counting(
+            table("intended actions", "Actions in progress at the end of the period", "Due"),
+            Measure.ACTIONS_OPEN),
         rows,
         ActionLists::due,
         rows.isEmpty()
@@ -72,6 +76,26 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             + Headlines.count(rows.size(), "action")
             + " in "
             + draft.period.previous().label());
+  }
+
+  /** Defines the measure, and gives the section's scope if the overview would show more. */
+  private TableDraft counting(TableDraft table, Measure measure) {
+    table.defining(measure);
+    int whole = draft.figures.count(measure);
+    if (figures.count(measure) == whole) {
+      return table;
+    }
+    List<String> types =
+        section.counts().stream()
+            .flatMap(type -> draft.request.caller().framework().pathway(type).stream())
+            .map(ReviewType::name)
+            .toList();
+    return table.note(
+        "This counts only actions from: "
+            + String.join("; ", types)
+            + ". The whole partnership had "
+            + whole
+            + ".");
   }
 
   private boolean isOfPreviousReport(ReviewSummary row) {

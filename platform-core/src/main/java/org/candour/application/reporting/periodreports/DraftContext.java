@@ -67,6 +67,14 @@ final class DraftContext {
     return today.includingConflicts().stream().filter(row -> !row.imported());
   }
 
+  /** Whether a review is still running today, and has never been published. */
+  boolean awaitsPublication(ReviewSummary review) {
+    return today.includingConflicts().stream()
+        .filter(row -> row.subject().equals(review.subject()))
+        .filter(row -> row.review().equals(review.review()))
+        .anyMatch(row -> row.isRunning() && row.published().isEmpty());
+  }
+
   Map<Theme, List<CountedRow>> themes(Figures covered) {
     if (themes == null) {
       themes = new ThemeIndex(request);

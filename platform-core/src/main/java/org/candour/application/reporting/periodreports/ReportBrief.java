@@ -38,6 +38,11 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
                 share.part() + " of " + share.total(),
                 Plural.choose(share.total(), share.singular(), share.plural())));
         definitions.add(share.measure().definition());
+        if (share.measure() == Measure.ON_TIME) {
+          Optional.of(figures.timelinessCaveat())
+              .filter(caveat -> !caveat.isEmpty())
+              .ifPresent(definitions::add);
+        }
       }
     }
     return new ReportTable(

@@ -1,7 +1,9 @@
 package org.candour.application.reporting.periodreports;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
@@ -22,15 +24,19 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
   private static final int EXAMPLE_ACTIONS = 3;
 
   /**
-   * Includes a review that concluded in the period and was published later, whose findings are owed
-   * now.
+   * Includes a review that concluded in the period, or was under way at its end, and was published
+   * later. Its findings are owed now.
    */
   ReportTable published() {
     List<CountedRow> inPeriod = figures.rows(Measure.REVIEWS_PUBLISHED);
     List<CountedRow> since =
-        CountedRow.matching(
-            figures.rows(Measure.REVIEWS_CONCLUDED),
-            row -> row.review().published().isEmpty() && isPublished(row));
+        Stream.of(Measure.REVIEWS_CONCLUDED, Measure.REVIEWS_UNDER_WAY)
+            .flatMap(measure -> figures.rows(measure).stream())
+            .filter(row -> row.review().published().isEmpty() && isPublished(row))
+            .sorted(
+                Comparator.comparing(
+                    row -> draft.quotations.publishedOn(row.review()).orElseThrow()))
+            .toList();
     TableDraft table =
         table("published reviews", "Reviews published")
             .columns(REVIEW, "Published", "Findings", "Progress", "Actions completed")
@@ -42,10 +48,12 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
         inPeriod.isEmpty()
             ? "We have published "
                 + Plural.count(since.size(), "review")
-                + " since the period ended"
+                + " from this period since it ended"
             : "We published "
                 + Plural.count(inPeriod.size(), "review")
-                + (since.isEmpty() ? "" : ", and " + since.size() + " more since the period ended");
+                + (since.isEmpty()
+                    ? ""
+                    : ", and " + since.size() + " more from this period since it ended");
     return table.list(headline, Layout.PANELS);
   }
 
@@ -102,8 +110,16 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           (unpublished == rows.size() ? ", which" : ", of which " + unpublished)
               + Plural.choose(unpublished, " has", " have")
               + " not been published";
+    } else {
+      headline += ", which " + Plural.choose(rows.size(), "has", "have") + " been published";
     }
-    return table.list(headline, Layout.SENTENCE);
+    boolean repeatsPanels =
+        unpublished == 0 && reviews(rows).equals(reviews(figures.rows(Measure.REVIEWS_PUBLISHED)));
+    return table.list(headline, repeatsPanels ? Layout.OMITTED : Layout.SENTENCE);
+  }
+
+  private static Set<ReviewSummary> reviews(List<CountedRow> rows) {
+    return rows.stream().map(CountedRow::review).collect(Collectors.toSet());
   }
 
   ReportTable open() {
@@ -112,21 +128,50 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             .columns(REVIEW, "Begun")
             .defining(Measure.REVIEWS_UNDER_WAY)
             .ifEmpty("No reviews were open.");
-    figures
-        .rows(Measure.REVIEWS_UNDER_WAY)
-        .forEach(
-            row ->
-                table.line(
-                    List.of(row),
-                    kind(row.review()),
-                    ReportPeriod.monthOf(FullReviews.begun(row.review()))));
+    List<CountedRow> rows = figures.rows(Measure.REVIEWS_UNDER_WAY);
+    rows.forEach(
+        row ->
+            table.line(
+                List.of(row),
+                kind(row.review()),
+                ReportPeriod.monthOf(FullReviews.begun(row.review()))));
     return table.list(
         Headlines.onDay(draft.asAt())
-            + Headlines.were(table.size(), "review")
-            + " under way. We will report "
-            + Plural.choose(table.size(), "its", "their")
-            + " findings once published",
+            + Headlines.were(rows.size(), "review")
+            + " under way. "
+            + progressSince(rows),
         Layout.SENTENCE);
+  }
+
+  /** A report is written after its period, so it promises findings only where they are to come. */
+  private String progressSince(List<CountedRow> underWay) {
+    int all = underWay.size();
+    long published = underWay.stream().filter(this::isPublished).count();
+    long toCome = underWay.stream().filter(row -> draft.awaitsPublication(row.review())).count();
+    long finished = all - published - toCome;
+    List<String> sentences = new ArrayList<>();
+    if (published > 0) {
+      sentences.add(have(published, all) + " since been published");
+    }
+    if (finished > 0) {
+      sentences.add(have(finished, all) + " since finished without a public report");
+    }
+    if (toCome == all) {
+      sentences.add(
+          "We will report " + Plural.choose(all, "its", "their") + " findings once published");
+    } else if (toCome > 0) {
+      sentences.add(
+          "We will report the findings of the "
+              + Plural.choose(toCome, "other", "others")
+              + " once published");
+    }
+    return String.join(". ", sentences);
+  }
+
+  private static String have(long some, int all) {
+    return some == all
+        ? Plural.choose(all, "It has", "They have")
+        : some + Plural.choose(some, " has", " have");
   }
 
   ReportTable declined() {

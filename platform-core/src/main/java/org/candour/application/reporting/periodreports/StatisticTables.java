@@ -115,11 +115,17 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     TableDraft table =
         table("timeliness", "Timeliness of reviews that have a time limit")
             .columns("First time limit", "Reviews")
-            .defining(Measure.ON_TIME)
-            .ifEmpty("No review with a time limit reached its first milestone.");
-    if (total > 0) {
-      table.count("Within the limit", onTime).count("After the limit", late);
+            .defining(Measure.ON_TIME);
+    String caveat = figures.timelinessCaveat();
+    if (caveat.isEmpty()) {
+      table.ifEmpty("No review with a time limit reached its first milestone.");
+    } else {
+      table.note(caveat);
     }
+    if (total == 0) {
+      return table.chart("We could not measure whether decisions were on time", Layout.SENTENCE);
+    }
+    table.count("Within the limit", onTime).count("After the limit", late);
     return table.chart(
         "We considered "
             + Plural.count(onTime.size(), "referral")

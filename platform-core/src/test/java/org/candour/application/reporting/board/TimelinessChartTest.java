@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.chart.Chart;
@@ -66,6 +67,41 @@ class TimelinessChartTest {
     assertThat(later.headline()).startsWith("1 of 2 referrals");
     assertThat(later.rows())
         .contains(List.of("B", "20 working days so far", "15 working days", "Late"));
+  }
+
+  @Test
+  void says_why_its_total_differs_from_the_decisions() {
+    ReviewSummary open = decided(review("B", Unit.DAY, Optional.empty()), DUE);
+    assertThat(chart(DUE, review("A", Unit.DAY, MET), open).note())
+        .contains(
+            "Not counted: 1 decision whose first stage had neither ended nor run past its time limit.",
+            "Also counted: 1 referral with no decision in the period.");
+
+    LocalDate nextYear = LocalDate.of(2027, 4, 2);
+    assertThat(chart(nextYear, decided(review("A", Unit.DAY, MET), nextYear)).note())
+        .isEqualTo("Not counted: 1 decision whose time limit was met or missed in another period.");
+    assertThat(chart(DUE, decided(review("A", Unit.DAY, MET), DUE)).note())
+        .doesNotContain("counted");
+  }
+
+  private static ReviewSummary decided(ReviewSummary review, LocalDate day) {
+    return new ReviewSummary(
+        review.subject(),
+        review.reference(),
+        review.review(),
+        review.kind(),
+        review.type(),
+        review.typeName(),
+        review.concept(),
+        RECEIVED,
+        Optional.of(new ReviewSummary.Decision("none", "None", Set.of(), Optional.of(day))),
+        review.limit(),
+        review.signedOff(),
+        review.published(),
+        review.ended(),
+        review.position(),
+        List.of(),
+        List.of());
   }
 
   @Test

@@ -141,6 +141,25 @@ class ComparisonTest {
   }
 
   @Test
+  void name_late_referrals_apart_from_missed_deadlines_in_the_paper() {
+    Years year = years("2025", "").orElseThrow();
+    Comparison comparison =
+        new Comparison(
+            "kind",
+            List.of(),
+            year,
+            TODAY,
+            List.of(figures(ROWS, year, ReviewSummaries.Access.OPEN)));
+
+    assertThat(comparison.toPaper().passages())
+        .filteredOn(Passage.KeyFigures.class::isInstance)
+        .singleElement()
+        .asString()
+        .contains("value=6, caption=referrals considered late")
+        .doesNotContain("missed");
+  }
+
+  @Test
   void leave_empty_sections_out_of_the_paper() {
     Years empty = years("2022", "").orElseThrow();
     Comparison comparison =

@@ -210,8 +210,8 @@ public record HomePage(
     return new Timeliness(
         figures.onTime()
             + " of "
-            + Counts.of(figures.total(), "review")
-            + " on time this reporting year",
+            + Counts.of(figures.total(), "referral")
+            + " considered on time this reporting year",
         Measure.ON_TIME.definition(),
         100 * figures.onTime() / figures.total());
   }

@@ -30,7 +30,7 @@ public record HomeSummary(String headline, String detail) {
     LiveReviews reviews = view.reviews();
     if (reviews.limits().isEmpty()) {
       return reviews.total() == 0
-          ? "There are no live reviews."
+          ? "There are no live referrals or reviews."
           : "No review reaches its time limit in the month ahead.";
     }
     LiveReviews.TimeLimit next = reviews.limits().get(0);

@@ -14,6 +14,7 @@ import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -81,8 +82,9 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     LiveReviews reviews = view.reviews();
     return new ReviewTable(
         reviews.total() == 0
-            ? "Live reviews"
-            : Sentence.capitalise(Counts.of(reviews.total(), ListRows.COUNT_CAP, "live review"))
+            ? "Live referrals and reviews"
+            : Sentence.capitalise(Counts.of(reviews.total(), ListRows.COUNT_CAP, "live referral"))
+                + Plural.choose(reviews.total(), " or review", " and reviews")
                 + (view.caller().role() == PrimaryRole.CHAIR ? " that you can open" : ""),
         reviews.total() > reviews.rows().size() && !reviews.rows().isEmpty()
             ? "Showing the " + reviews.rows().size() + " most urgent."

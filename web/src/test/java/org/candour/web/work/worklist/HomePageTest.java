@@ -184,7 +184,7 @@ class HomePageTest {
 
     assertThat(html)
         .containsSubsequence(
-            "200 live reviews",
+            "200 live referrals and reviews",
             "?status=open",
             "Rapid review: 15 working days",
             "Evie &lt;H&gt;",
@@ -197,6 +197,16 @@ class HomePageTest {
             "Chase The hospital",
             "5 overdue actions",
             "agency=police");
+  }
+
+  @Test
+  void gives_the_chair_timeliness_in_the_overviews_words() {
+    assertThat(
+            render(
+                view(
+                    PrimaryRole.CHAIR,
+                    only(withNext(Task.Kind.CHASE, "Chase", Optional.empty()), 1))))
+        .contains("3 of 4 referrals considered on time", "1 live referral or review");
   }
 
   @Test
