@@ -755,6 +755,8 @@ components:
             - history-imported
             - history-removed
             - how-to-reach
+            - sessions-ended
+            - privacy-notice-saved
             - referral-form-switched
             - public-referral-handled
             - appointed

@@ -591,6 +591,7 @@ components:
         - $ref: "#/components/schemas/DeclineAccount"
         - $ref: "#/components/schemas/ChangeAccount"
         - $ref: "#/components/schemas/SayHowToReach"
+        - $ref: "#/components/schemas/EndSessions"
         - $ref: "#/components/schemas/Appoint"
         - $ref: "#/components/schemas/EndAppointment"
         - $ref: "#/components/schemas/WithdrawAppointment"
@@ -606,6 +607,7 @@ components:
           decline-account: "#/components/schemas/DeclineAccount"
           change-account: "#/components/schemas/ChangeAccount"
           say-how-to-reach: "#/components/schemas/SayHowToReach"
+          end-sessions: "#/components/schemas/EndSessions"
           appoint: "#/components/schemas/Appoint"
           end-appointment: "#/components/schemas/EndAppointment"
           withdraw-appointment: "#/components/schemas/WithdrawAppointment"
@@ -712,6 +714,17 @@ components:
             coveredBy: { type: string, maxLength: 80 }
             from: { $ref: "#/components/schemas/GivenDay" }
             until: { $ref: "#/components/schemas/GivenDay" }
+    EndSessions:
+      description: |
+        Business unit only. Ends every browser session of another person who has a role today. Within 5 seconds, their
+        tokens from an earlier sign-in (`auth_time`, or else `iat`) get 401, except in requests for another partnership.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [end-sessions] }
+            person: { type: string, minLength: 1, maxLength: 80, description: "The person's id, from `listPeople`." }
     Appoint:
       description: |
         Appoints a person. Use `post` with `kind` `post`, and `body` and `seat` with `seat` or `deputy`. A past start

@@ -512,8 +512,60 @@ paths:
                 total: 1
         "400": { $ref: "#/components/responses/BadInput" }
 
+  /partnerships/{partnership}/privacy-notice:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPrivacyNotice
+      tags: [partnerships]
+      summary: Get the details that the partnership has added to its privacy notice
+      responses:
+        "200":
+          description: The details.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PrivacyNotice" }
+    post:
+      operationId: savePrivacyNotice
+      tags: [partnerships]
+      summary: Replace the partnership's details in its privacy notice
+      description: Business unit only. Omitted fields are cleared. The change is recorded in the partnership's journal.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PrivacyNoticeEntry" }
+            example: { controller: Aldermere Council, officer: dpo@example.org, lawfulBasis: Public task., published: true }
+      responses:
+        "200":
+          description: The details.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PrivacyNotice" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
 components:
   schemas:
+    PrivacyNotice:
+      x-record: org.candour.api.records.privacy.PrivacyNoticeResponse
+      properties:
+        complete: { description: "Whether `controller`, `officer` and `lawfulBasis` are all given." }
+        publicPath: { description: "Where anyone can read the notice, if it is published or the public page or referral form is on." }
+    PrivacyNoticeEntry:
+      type: object
+      additionalProperties: false
+      properties:
+        controller: { type: string, maxLength: 2000, description: The name and address of each data controller. }
+        officer: { type: string, maxLength: 2000, description: How to contact the data protection officer. }
+        lawfulBasis: { type: string, maxLength: 2000 }
+        sharedWith: { type: string, maxLength: 2000, description: Recipients outside the review. }
+        fullNotice: { type: string, maxLength: 2000, description: The HTTPS URL of the partnership's own notice. }
+        published: { type: boolean, description: "Lets anyone read the notice, even while the public page and referral form are off." }
     RetentionList:
       x-record: org.candour.api.records.retention.RetentionResponse$ListResponse
       properties:

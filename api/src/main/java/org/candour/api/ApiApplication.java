@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.candour.http.EndpointNameFilter;
 import org.candour.http.ResourceScanner;
+import org.candour.http.SecurityLogFilter;
 import org.eclipse.microprofile.auth.LoginConfig;
 
 /**
@@ -20,7 +21,8 @@ import org.eclipse.microprofile.auth.LoginConfig;
 public class ApiApplication extends Application {
   @Override
   public Set<Class<?>> getClasses() {
-    return ResourceScanner.scan(ApiApplication.class, EndpointNameFilter.class);
+    return ResourceScanner.scan(
+        ApiApplication.class, EndpointNameFilter.class, SecurityLogFilter.class);
   }
 
   /**

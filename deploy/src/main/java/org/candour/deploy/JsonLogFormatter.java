@@ -19,6 +19,7 @@ public final class JsonLogFormatter extends Formatter {
     fields.put("request", logged.request());
     fields.put("logger", logged.logger());
     fields.put("message", logged.message());
+    logged.event().forEach(fields::putIfAbsent);
     fields.put("fault", logged.fault());
     fields.values().removeIf(String::isEmpty);
     return fields.entrySet().stream()

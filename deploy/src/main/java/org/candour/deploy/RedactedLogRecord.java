@@ -2,7 +2,9 @@ package org.candour.deploy;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +13,17 @@ import org.jspecify.annotations.Nullable;
  * with class and stack trace only, because their messages can quote user input.
  *
  * @param request the request ID; empty for background work
+ * @param event the fields of a security event; empty for any other record
  * @param fault the stack trace as newline-terminated lines, or empty
  */
 record RedactedLogRecord(
-    String at, String level, String request, String logger, String message, String fault) {
+    String at,
+    String level,
+    String request,
+    String logger,
+    String message,
+    Map<String, String> event,
+    String fault) {
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -23,6 +32,9 @@ record RedactedLogRecord(
   private static final String REQUEST_THREAD_PREFIX = "request ";
 
   private static final String OWN_PACKAGE_PREFIX = "org.candour.";
+
+  /** The logger of the application's security events, whose one parameter is a map of fields. */
+  private static final String SECURITY_LOGGER = "org.candour.security";
 
   /** The limit on cause depth, which guards against cycles. */
   private static final int MAX_CAUSE_DEPTH = 20;
@@ -39,7 +51,20 @@ record RedactedLogRecord(
         request,
         String.valueOf(logRecord.getLoggerName()),
         message,
+        event(logRecord),
         fault(logRecord.getThrown(), request.isEmpty()));
+  }
+
+  private static Map<String, String> event(LogRecord logRecord) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    Object[] parameters = logRecord.getParameters();
+    if (SECURITY_LOGGER.equals(logRecord.getLoggerName())
+        && parameters != null
+        && parameters.length == 1
+        && parameters[0] instanceof Map<?, ?> given) {
+      given.forEach((name, value) -> fields.put(String.valueOf(name), String.valueOf(value)));
+    }
+    return fields;
   }
 
   private static String fault(@Nullable Throwable thrown, boolean whole) {

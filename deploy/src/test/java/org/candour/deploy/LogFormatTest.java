@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.DisplayName;
@@ -70,6 +71,19 @@ class LogFormatTest {
     assertEquals("it failed: “7”\n\"so\"", object.path("message").asText());
     assertEquals("2026-07-14T09:15:00.123Z", object.path("time").asText());
     assertTrue(object.path("fault").asText().startsWith("java.lang.IllegalStateException\n"));
+  }
+
+  @Test
+  void has_the_fields_of_a_security_event_on_one_line() throws Exception {
+    LogRecord signIn = new LogRecord(Level.INFO, "A user signed in.");
+    signIn.setLoggerName(SecurityLogEntry.LOGGER);
+    signIn.setParameters(new Object[] {Map.of("event", "sign-in", "person", "mo\nforged")});
+
+    JsonNode object = new ObjectMapper().readTree(new JsonLogFormatter().format(signIn));
+    assertEquals("sign-in", object.path("event").asText());
+    assertEquals("mo\nforged", object.path("person").asText());
+    String text = new TextLogFormatter().format(signIn);
+    assertTrue(text.contains(" event=sign-in") && text.contains(" person=mo_forged"), text);
   }
 
   @Test

@@ -61,6 +61,7 @@ import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.ErasureCleanup;
 import org.candour.application.records.erasure.ErasureService;
+import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.application.records.retention.RetentionService;
 import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.application.reporting.board.BoardOverviewService;
@@ -370,6 +371,11 @@ public class Casework {
   @Produces
   public ClosureService closures() {
     return new ClosureService(runner, queries);
+  }
+
+  @Produces
+  public PrivacyNoticeService privacyNotices() {
+    return new PrivacyNoticeService(runner, queries);
   }
 
   @Produces

@@ -1,6 +1,8 @@
 package org.candour.http;
 
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.candour.application.people.AccountProfile;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  * sign out.
  */
 public interface OidcLogin {
+  /**
+   * How long an attempt lasts. Allows for verifying an email address and installing an
+   * authenticator app.
+   */
+  Duration TIME_TO_SIGN_IN = Duration.ofHours(1);
+
   /** Returns whether an OIDC provider is configured. */
   boolean isConfigured();
 
@@ -20,6 +28,10 @@ public interface OidcLogin {
    * @param to the page to continue to afterwards
    */
   LoginRedirect startLogin(String to) throws LoginFailedException;
+
+  /** Like {@link #startLogin}, but the provider asks for credentials even if it has a session. */
+  LoginRedirect startReauthentication(String to, Optional<String> email)
+      throws LoginFailedException;
 
   /** Returns whether users can create an account at the provider; false if that is unknown. */
   boolean offersRegistration();
@@ -56,9 +68,11 @@ public interface OidcLogin {
    * The result of a successful sign-in.
    *
    * @param person the user's {@code sub} claim
+   * @param authenticated when the provider last checked their credentials
    * @param ticket the token with which {@link #logoutUrl} ends the session at the provider
    * @param to the page to continue to
    * @param cookie the full value of a {@code Set-Cookie} header that clears the attempt's cookie
    */
-  record LoginResult(String person, String ticket, String to, String cookie) {}
+  record LoginResult(
+      String person, Instant authenticated, String ticket, String to, String cookie) {}
 }

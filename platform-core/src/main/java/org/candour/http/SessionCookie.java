@@ -13,7 +13,7 @@ import org.candour.application.common.crypto.Secret;
  */
 public final class SessionCookie {
   private static final PublicUrl ADDRESS = PublicUrl.fromConfig();
-  private static final String NAME = ADDRESS.cookieName("candour");
+  private static final String NAME = ServiceCookie.SESSION.nameAt(ADDRESS);
 
   private SessionCookie() {}
 

@@ -55,9 +55,11 @@ public class JpaStore implements Store {
     boolean committing = false;
     try {
       Connection connection = begin(em);
-      T result = work.in(new JpaTx(new JpaRowAccess(em), new Sql(connection)));
+      JpaTx tx = new JpaTx(new JpaRowAccess(em), new Sql(connection));
+      T result = work.in(tx);
       committing = true;
       em.getTransaction().commit();
+      tx.commitActions().forEach(Runnable::run);
       return result;
     } catch (WriteConflictException e) {
       throw e;

@@ -64,7 +64,10 @@ public final class NestedTransactionStore implements Store {
     try {
       Savepoint savepoint = connection.setSavepoint();
       try {
-        return work.in(new JpaTx(enclosing.rows(), enclosing.sql()));
+        JpaTx nested = new JpaTx(enclosing.rows(), enclosing.sql());
+        T result = work.in(nested);
+        nested.commitActions().forEach(enclosing::afterCommit);
+        return result;
       } catch (SqlFailureException
           | PersistenceException
           | WriteConflictException

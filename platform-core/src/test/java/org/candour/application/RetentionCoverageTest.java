@@ -58,7 +58,7 @@ class RetentionCoverageTest {
 
   /** The policy sets no retention period for these. They are erased from the partnership's list. */
   private static final String WITHOUT_A_PERIOD =
-      "DaysAnswered DaysOpened DutyDone HistoryRemoved OrganisationRecorded PolicyReturned PolicyWithdrawn PublicReferralHandled";
+      "DaysAnswered DaysOpened DutyDone HistoryRemoved OrganisationRecorded PolicyReturned PolicyWithdrawn PrivacyNoticeSaved PublicReferralHandled";
 
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.candour.http.EndpointNameFilter;
 import org.candour.http.PublicUrl;
 import org.candour.http.ResourceScanner;
+import org.candour.http.SecurityLogFilter;
 import org.candour.web.common.CsrfCookie;
 import org.eclipse.krazo.Properties;
 
@@ -20,7 +21,8 @@ import org.eclipse.krazo.Properties;
 public class WebApplication extends Application {
   @Override
   public Set<Class<?>> getClasses() {
-    return ResourceScanner.scan(WebApplication.class, EndpointNameFilter.class);
+    return ResourceScanner.scan(
+        WebApplication.class, EndpointNameFilter.class, SecurityLogFilter.class);
   }
 
   /**

@@ -57,6 +57,10 @@ public final class PeopleCommandParser {
                       new InvitationCommand.ChangeAccount(
                           json.person("person"), json.text("address"), handsOver)),
               Map.entry("say-how-to-reach", (json, framework, handsOver) -> contactDetails(json)),
+              Map.entry(
+                  "end-sessions",
+                  (json, framework, handsOver) ->
+                      new PersonCommand.EndSessions(json.person("person"))),
               Map.entry("appoint", (json, framework, handsOver) -> appoint(json, framework)),
               Map.entry("end-appointment", (json, framework, handsOver) -> end(json)),
               Map.entry("withdraw-appointment", (json, framework, handsOver) -> withdraw(json)),

@@ -69,6 +69,7 @@ public class DemoHistory {
       execute(manager, new PersonCommand.NamePerson(user.person(), user.name()));
       user.holds().forEach(role -> execute(manager, role.toCommand(today)));
     }
+    DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
     List<String> refused =
         seeder.runScripts(partnership, manager(partnership).framework(), fictional.path("cases"));
     if (!refused.isEmpty()) {

@@ -84,11 +84,13 @@ public class DemoPartnershipWriter {
       new DemoHistory(provisioner, casework, seeder).seed(partnership);
       if (bundled) {
         stoppedEarly.addAll(seeder.addLearning(partnership));
+        TenantUser manager = new TenantUser(partnership, seeder.manager(partnership).person());
+        DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
         new DemoPublicReferrals(
                 casework.referralInbox(),
                 new PublicReferralService(nested, cache, clock, files),
                 clock)
-            .seed(new TenantUser(partnership, seeder.manager(partnership).person()));
+            .seed(manager);
       }
       new DemoReports(casework.matters(), casework.periodReports(), clock, attachments, seeder)
           .seed(partnership);

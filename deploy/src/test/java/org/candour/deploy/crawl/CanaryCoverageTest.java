@@ -215,6 +215,8 @@ class CanaryCoverageTest {
               + " ReadingConfirmed",
           "The office calendar and recurring duties, which belong to no case",
           "CloseDays OpenDays AnswerDays DaysClosed DaysOpened DaysAnswered DoDuty DoDutyForPeriod DutyDone",
+          "The privacy notice, which is about no case and is written to be published",
+          "SavePrivacyNotice PrivacyNoticeSaved",
           "A webhook's URL or a sample's random seed",
           "TellProgram ProgramTold DrawSample SampleDrawn TakeScrutinySample ScrutinySampleTaken",
           "Writes the same FactsRecorded event as a referral, which has a canary",

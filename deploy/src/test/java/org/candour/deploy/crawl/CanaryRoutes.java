@@ -81,6 +81,7 @@ final class CanaryRoutes {
           Map.entry("/people/appoint", "who={person}"),
           Map.entry("/people/account", "who={person}"),
           Map.entry("/people/reach", "who={person}"),
+          Map.entry("/people/sessions", "who={person}"),
           Map.entry("/comparison", "with=1"));
 
   /** A body that meets in public, in the partnerships that have it. */

@@ -60,6 +60,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
             "name-person",
             "appoint",
             "say-how-to-reach",
+            "end-sessions",
             "change-account")) {
       all.put(form + ":person", robin);
     }

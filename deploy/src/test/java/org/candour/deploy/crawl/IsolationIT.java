@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.deploy.crawl.OwnTenantCrawl.Tenant;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
@@ -237,8 +238,17 @@ class IsolationIT {
         service
             .log()
             .lines()
-            .filter(line -> !logged.contains(line) && marks.stream().anyMatch(line::contains))
+            .filter(line -> !logged.contains(line))
+            .map(IsolationIT::withoutPersonIds)
+            .filter(line -> marks.stream().anyMatch(line::contains))
             .toList());
+  }
+
+  /** A security event names people by id, in these two fields only. */
+  private static String withoutPersonIds(String line) {
+    return line.contains(SecurityLogEntry.LOGGER)
+        ? line.replaceAll("\"(person|subject)\":\"[^\"]*\"", "")
+        : line;
   }
 
   /**

@@ -7,6 +7,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite(failIfNoTests = false)
 @SelectClasses({
   AccountChangeIT.class,
+  EndSessionsIT.class,
   InvitedAddressIT.class,
   RealServiceIT.class,
   TokenAttacksIT.class

@@ -20,6 +20,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
+import org.candour.application.people.auth.SessionRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
@@ -35,6 +36,7 @@ import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.PolicyEvent;
@@ -107,6 +109,9 @@ public record PartnershipJournal(
     for (JournalEntry entry : entries) {
       if (entry.event() instanceof InvitationAccepted accepted) {
         new InviteeHandover(partnership, tx, data, now).complete(accepted, after.entries());
+      } else if (entry.event() instanceof PersonEvent.SessionsEnded ended) {
+        SessionRepository sessions = tx.repository(SessionRepository.class);
+        sessions.findActive(ended.account()).forEach(session -> sessions.end(session.id(), now));
       }
     }
     return after;
@@ -302,6 +307,10 @@ public record PartnershipJournal(
     }
     if (command instanceof PersonCommand.SayHowToReach sayHowToReach) {
       return contactDetailsEvent(sayHowToReach);
+    }
+    if (command instanceof PersonCommand.EndSessions end) {
+      return new PersonEvent.SessionsEnded(
+          end.person(), roster().accounts().accountOf(end.person()));
     }
     if (command instanceof AppointmentCommand.Appoint appoint) {
       return appointed(appoint);

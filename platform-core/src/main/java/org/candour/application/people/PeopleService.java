@@ -41,6 +41,9 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
       Reason.integrity(
               "person", "You cannot invite people to the practice area. Its users are fictional.")
           .withRemedy("Invite them to the live partnership.");
+  private static final Reason SANDBOX_SESSIONS_REFUSED =
+      Reason.integrity(
+          "person", "You cannot end sessions from the practice area. Its users are fictional.");
 
   /**
    * Returns the people and their appointments, with the seats on the given day or today. Empty if
@@ -102,10 +105,14 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     if (command instanceof InvitationCommand) {
       return command instanceof InvitationCommand.ConfirmAccount;
     }
-    return !(command instanceof PersonCommand.SayHowToReach);
+    return !(command instanceof PersonCommand);
   }
 
   private static PeopleView write(CommandContext context, PeopleCommand command) {
+    if (command instanceof PersonCommand.EndSessions
+        && SandboxId.isSandbox(context.partnership())) {
+      throw RollbackException.refused(SANDBOX_SESSIONS_REFUSED);
+    }
     PartnershipJournal partnershipJournal = PartnershipJournal.of(context.request());
     PeopleViewBuilder views = new PeopleViewBuilder(context.request());
     PartnershipData.StoredJournal journal = partnershipJournal.journal();

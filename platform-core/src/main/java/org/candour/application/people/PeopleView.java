@@ -10,6 +10,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.Vacancy;
@@ -81,5 +82,12 @@ public record PeopleView(
     return viewer.canManageAccounts()
         && !InvitedPerson.isProvisional(person)
         && !SandboxId.isSandbox(viewer.user().partnership());
+  }
+
+  /** Whether the viewer may end the sessions of this person, who must have a role today. */
+  public boolean canEndSessions(Caller viewer, PersonId person) {
+    return canChangeAccount(viewer, person)
+        && !viewer.user().person().equals(person)
+        && !roster().appointments().at(now()).heldBy(person, LondonTime.dayOf(now())).isEmpty();
   }
 }

@@ -42,6 +42,7 @@ public sealed interface JournalEvent
         NoteEvent,
         PersonEvent,
         PolicyEvent,
+        PrivacyEvent,
         PublicationEvent,
         PublicReferralEvent,
         ReportEvent,

@@ -47,4 +47,12 @@ public sealed interface PersonEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
   }
+
+  /**
+   * The business unit ended a person's sessions. Nothing from an earlier sign-in is accepted.
+   *
+   * @param account the account that they signed in with at the time
+   */
+  @Stored("sessions-ended")
+  record SessionsEnded(PersonId person, PersonId account) implements PersonEvent {}
 }

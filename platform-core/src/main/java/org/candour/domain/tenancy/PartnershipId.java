@@ -1,5 +1,6 @@
 package org.candour.domain.tenancy;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -13,6 +14,11 @@ public record PartnershipId(String value) {
     if (!SLUG.matcher(value).matches()) {
       throw new IllegalArgumentException("a partnership id is a short slug");
     }
+  }
+
+  /** Returns the id, or empty if the text is not in the form of one. */
+  public static Optional<PartnershipId> parse(String text) {
+    return SLUG.matcher(text).matches() ? Optional.of(new PartnershipId(text)) : Optional.empty();
   }
 
   @Override

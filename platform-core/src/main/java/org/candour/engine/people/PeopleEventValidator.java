@@ -18,11 +18,14 @@ import org.candour.domain.journal.CalendarEvent.DaysAnswered;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
+import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
@@ -64,6 +67,10 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
         result.addViolation(
             Reason.authority("Only the business unit can manage public referrals."));
       }
+    } else if (event instanceof PersonEvent.SessionsEnded ended) {
+      result.addViolation(checkMayEndSessions(ended.person()));
+    } else if (event instanceof PrivacyEvent.PrivacyNoticeSaved notice) {
+      new PrivacyNoticeValidator(context, result).validate(notice);
     } else if (event instanceof SampleDrawn sampleDrawn) {
       SampleValidator.validate(sampleDrawn, context, result);
     } else if (event instanceof DaysClosed
@@ -96,6 +103,27 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
       result.addViolation(
           Reason.integrity("what", "This must be recorded against a case or a group."));
     }
+  }
+
+  /** A partnership has no say over a person who has left it, or who belongs only to another. */
+  private Optional<Reason> checkMayEndSessions(PersonId person) {
+    if (!context.isBusinessUnit()) {
+      return Optional.of(Reason.authority("Only the business unit can end a person’s sessions."));
+    }
+    if (context.proposal().basis() == EntryBasis.REPORT) {
+      return Optional.of(
+          Reason.integrity("basis", "Ending sessions cannot be recorded as a past event."));
+    }
+    if (context.isCaller(person)) {
+      return Optional.of(
+          Reason.integrity("person", "You cannot end your own sessions here.")
+              .withRemedy(
+                  "Use “Where you are signed in”, or ask a colleague in the business unit."));
+    }
+    return context.authority().appointments().heldBy(person, context.today()).isEmpty()
+        ? Optional.of(
+            Reason.integrity("person", "Select a person who has a role in this partnership today."))
+        : Optional.empty();
   }
 
   private PersonRecords people() {

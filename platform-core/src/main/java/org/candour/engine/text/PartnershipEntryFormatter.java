@@ -24,8 +24,11 @@ import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
+import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PrivacyDetail;
+import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
@@ -136,6 +139,12 @@ public record PartnershipEntryFormatter(
     if (event instanceof PublicReferralEvent referral) {
       return PublicReferralEntryFormatter.title(referral);
     }
+    if (event instanceof PersonEvent.SessionsEnded ended) {
+      return "Sessions ended: " + name(ended.person());
+    }
+    if (event instanceof PrivacyEvent) {
+      return "Privacy notice saved";
+    }
     if (event instanceof HistoryEvent history) {
       return HistoryEntryFormatter.title(history);
     }
@@ -233,6 +242,15 @@ public record PartnershipEntryFormatter(
       return howToReach.answers().isEmpty()
           ? List.of("Telephone and cover details removed.")
           : contactDetails(howToReach);
+    }
+    if (event instanceof PersonEvent.SessionsEnded) {
+      return List.of("They must sign in again. Their roles have not changed.");
+    }
+    if (event instanceof PrivacyEvent.PrivacyNoticeSaved notice) {
+      return List.of(
+          notice.published()
+              ? "Anyone can read it."
+              : "It is public only while the public page or public referral form is on.");
     }
     if (event instanceof HistoryEvent || event instanceof PublicReferralEvent) {
       return List.of();
@@ -376,7 +394,7 @@ public record PartnershipEntryFormatter(
             id ->
                 lines.add(
                     new FormattedAnswer(
-                        id, values.getOrDefault(id, new Value.Erased()).displayText())));
+                        label(id), values.getOrDefault(id, new Value.Erased()).displayText())));
     return lines;
   }
 
@@ -392,7 +410,12 @@ public record PartnershipEntryFormatter(
       return "Location";
     }
     Field asked = framework.appointmentQuestions().get(field);
-    return asked == null ? LABELS.getOrDefault(field, field) : asked.label();
+    if (asked != null) {
+      return asked.label();
+    }
+    return PrivacyDetail.of(field)
+        .map(PrivacyDetail::label)
+        .orElse(LABELS.getOrDefault(field, field));
   }
 
   /** Formats an answer's value. */

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.http.PublicUrl;
+import org.candour.http.ServiceCookie;
 import org.eclipse.krazo.security.CsrfToken;
 import org.eclipse.krazo.security.CsrfTokenStrategy;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class CsrfCookie implements CsrfTokenStrategy {
   /** Creates the strategy for the service at the given public URL. */
   public CsrfCookie(PublicUrl address) {
     this.address = address;
-    this.name = address.cookieName("candour-form");
+    this.name = ServiceCookie.CSRF.nameAt(address);
   }
 
   /** Creates the strategy for the configured public URL. */

@@ -95,6 +95,8 @@ public enum FlashMessage {
   APPOINTED("The appointment has been recorded."),
   ENDED("The end of the appointment has been recorded."),
   SIGNED_OUT("Signed out. Your remaining sessions are listed below."),
+  SESSIONS_ENDED("They have been signed out everywhere, and must sign in again."),
+  PRIVACY_NOTICE_SAVED("Privacy notice saved."),
   DRAFTED("The draft has been saved. Your policy in force has not changed."),
   KEPT_BOTH("The draft has been saved. It also keeps the changes that your colleagues made."),
   THROWN_AWAY("The draft has been deleted. Your policy in force has not changed."),

@@ -83,6 +83,11 @@ public record Page(
     return besideHome(MenuSection.ACCOUNT.path());
   }
 
+  /** Returns the URL of the partnership's privacy notice or, outside one, of the general notice. */
+  public String privacy() {
+    return partnership.isEmpty() ? PublicFrame.GENERAL_PRIVACY : besideHome("/privacy");
+  }
+
   private String besideHome(String path) {
     String work = MenuSection.WORK.path();
     return home.endsWith(work) ? home.substring(0, home.length() - work.length()) + path : home;

@@ -60,6 +60,10 @@ public final class PeopleUrls {
     return people(caller) + "/account?who=" + Urls.encode(person.value());
   }
 
+  static String sessions(Caller caller, PersonId person) {
+    return people(caller) + "/sessions?who=" + Urls.encode(person.value());
+  }
+
   static String contactDetails(Caller caller, PersonId person) {
     return people(caller) + "/reach?who=" + Urls.encode(person.value());
   }

@@ -41,6 +41,7 @@ public record PersonPage(
       String appoint,
       String rename,
       String changeAccount,
+      String endSessions,
       String retention) {}
 
   /** The current, future or past appointments. */
@@ -68,6 +69,7 @@ public record PersonPage(
             manages && !self ? PeopleUrls.appoint(caller, person) : "",
             manages ? PeopleUrls.name(caller, person) : "",
             view.canChangeAccount(caller, person) ? PeopleUrls.accountChange(caller, person) : "",
+            view.canEndSessions(caller, person) ? PeopleUrls.sessions(caller, person) : "",
             caller.canErase() ? PeopleUrls.retention(caller, person) : "");
     return new PersonPage(
         formatter.name(person),

@@ -33,6 +33,7 @@ import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
+import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -310,6 +311,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
               Map.entry(
                   PublicReferralEvent.PublicReferralHandled.class,
+                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
+              Map.entry(
+                  PersonEvent.SessionsEnded.class,
+                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
+              Map.entry(
+                  PrivacyEvent.PrivacyNoticeSaved.class,
                   new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
               Map.entry(
                   DisclosureEvent.MatchesConfirmed.class,

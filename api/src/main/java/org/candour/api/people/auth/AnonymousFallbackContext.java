@@ -14,23 +14,17 @@ import java.util.function.Consumer;
 final class AnonymousFallbackContext extends HttpMessageContextWrapper {
   private final Instant now;
   private final Consumer<CredentialValidationResult> accepted;
-  private final Runnable refused;
 
   /**
    * Wraps the context passed to the application server's JWT mechanism.
    *
    * @param accepted called when the token is valid
-   * @param refused called when the token is invalid
    */
   AnonymousFallbackContext(
-      HttpMessageContext context,
-      Instant now,
-      Consumer<CredentialValidationResult> accepted,
-      Runnable refused) {
+      HttpMessageContext context, Instant now, Consumer<CredentialValidationResult> accepted) {
     super(context);
     this.now = now;
     this.accepted = accepted;
-    this.refused = refused;
   }
 
   /**
@@ -43,14 +37,12 @@ final class AnonymousFallbackContext extends HttpMessageContextWrapper {
       accepted.accept(result);
       return super.notifyContainerAboutLogin(result);
     }
-    refused.run();
     getClientSubject().getPrincipals().remove(result.getCallerPrincipal());
     return doNothing();
   }
 
   @Override
   public AuthenticationStatus responseUnauthorized() {
-    refused.run();
     return doNothing();
   }
 }

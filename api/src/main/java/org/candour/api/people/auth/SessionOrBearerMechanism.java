@@ -23,8 +23,6 @@ import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.people.auth.SessionService;
 import org.candour.application.people.auth.SessionState;
-import org.candour.http.Rejection;
-import org.candour.http.RejectionLog;
 import org.candour.http.SessionCookie;
 import org.jspecify.annotations.Nullable;
 
@@ -50,17 +48,15 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   private final VerifiedTokens verified = new VerifiedTokens();
   private @Nullable BeanManager beans;
   private @Nullable SessionService sessions;
-  private @Nullable RejectionLog rejections;
   private volatile @Nullable HttpAuthenticationMechanism verifying;
 
   /** Required for the CDI proxy. */
   public SessionOrBearerMechanism() {}
 
   @Inject
-  SessionOrBearerMechanism(BeanManager beans, SessionService sessions, RejectionLog rejections) {
+  SessionOrBearerMechanism(BeanManager beans, SessionService sessions) {
     this.beans = beans;
     this.sessions = sessions;
-    this.rejections = rejections;
   }
 
   @Override
@@ -97,22 +93,14 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
     Optional<CredentialValidationResult> known = verified.find(token, now);
     if (known.isPresent()) {
       context.getClientSubject().getPrincipals().add(known.get().getCallerPrincipal());
-      return new AnonymousFallbackContext(context, now, result -> {}, this::recordRejectedToken)
+      return new AnonymousFallbackContext(context, now, result -> {})
           .notifyContainerAboutLogin(known.get());
     }
     return jwtMechanism()
         .validateRequest(
             new BearerSchemeRequestWrapper(request, token),
             response,
-            new AnonymousFallbackContext(
-                context,
-                now,
-                result -> verified.add(token, result, now),
-                this::recordRejectedToken));
-  }
-
-  private void recordRejectedToken() {
-    java.util.Objects.requireNonNull(rejections).recordRejection(Rejection.TOKEN);
+            new AnonymousFallbackContext(context, now, result -> verified.add(token, result, now)));
   }
 
   /**

@@ -87,7 +87,9 @@ class PublicReferralTest {
   }
 
   private static String html(Response response) {
-    return (String) PublicFrame.render(response, "Northshire", TEMPLATES::render).getEntity();
+    return (String)
+        PublicFrame.render(response, "Northshire", PublicFrame.GENERAL_PRIVACY, TEMPLATES::render)
+            .getEntity();
   }
 
   private String sendPage(FormData data, IncomingFile... files) {

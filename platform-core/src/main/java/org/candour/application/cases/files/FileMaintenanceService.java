@@ -13,6 +13,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.request.Clocks;
+import org.candour.application.common.security.SecurityEvent;
+import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
@@ -131,6 +133,12 @@ public class FileMaintenanceService {
         Scan scan = answer.found().isPresent() ? Scan.HARMFUL : Scan.CLEAN;
         store.inTransactionWithRetry(
             tx -> tx.repository(FileRepository.class).recordScan(partnership, row.id(), scan));
+        if (scan == Scan.HARMFUL) {
+          SecurityLogEntry.of(SecurityEvent.UPLOAD_INFECTED)
+              .in(partnership)
+              .with("file", row.id())
+              .log();
+        }
       }
       return look.isConnected(); // a file too large for the scanner must not block the others
     } catch (IOException | GeneralSecurityException e) {

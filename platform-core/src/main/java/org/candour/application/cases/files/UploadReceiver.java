@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.candour.application.common.security.SecurityEvent;
+import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.ChunkStore;
@@ -93,7 +95,7 @@ record UploadReceiver(PartnershipId partnership, Store store, FileStorageConfig 
     FileCipher cipher = FileCipher.withNewKey(id);
     MessageDigest plain = MessageDigest.getInstance("SHA-256");
     MessageDigest sealed = MessageDigest.getInstance("SHA-256");
-    try (OptionalScan looks = OptionalScan.by(storage.scanner())) {
+    try (OptionalScan looks = OptionalScan.by(partnership, storage.scanner())) {
       byte[] piece = first;
       byte[] other = new byte[CHUNK_SIZE];
       int length = firstLength;
@@ -179,9 +181,10 @@ record UploadReceiver(PartnershipId partnership, Store store, FileStorageConfig 
   }
 
   /** The virus scan of the file, if a scanner is configured. */
-  private record OptionalScan(Optional<ClamAvClient.Session> look) implements AutoCloseable {
-    static OptionalScan by(Optional<ClamAvClient> scanner) {
-      return new OptionalScan(scanner.map(ClamAvClient::begin));
+  private record OptionalScan(PartnershipId partnership, Optional<ClamAvClient.Session> look)
+      implements AutoCloseable {
+    static OptionalScan by(PartnershipId partnership, Optional<ClamAvClient> scanner) {
+      return new OptionalScan(partnership, scanner.map(ClamAvClient::begin));
     }
 
     void send(byte[] piece, int length) {
@@ -194,6 +197,7 @@ record UploadReceiver(PartnershipId partnership, Store store, FileStorageConfig 
       }
       ClamAvClient.ScanResult answer = look.get().end();
       if (answer.found().isPresent()) {
+        SecurityLogEntry.of(SecurityEvent.UPLOAD_INFECTED).in(partnership).log();
         throw RejectedFileException.harmful(name, answer.found().get());
       }
       if (answer.tooLarge()) {

@@ -43,6 +43,7 @@ public sealed interface Command
         PeriodReportCommand,
         PolicyDraftCommand,
         PolicyVersionCommand,
+        SavePrivacyNotice,
         PublicationCommand,
         PublicReferralCommand,
         ReferralCommand,

@@ -31,4 +31,9 @@ public sealed interface PersonCommand extends PeopleCommand {
   @CommandLabel("Update contact details")
   record SayHowToReach(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
       implements PersonCommand {}
+
+  /** Signs another person out of every browser, and refuses their existing tokens. */
+  @Stored("EndSessions")
+  @CommandLabel("End a person’s sessions")
+  record EndSessions(PersonId person) implements PersonCommand {}
 }

@@ -20,6 +20,8 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PersonEvent;
+import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -44,6 +46,8 @@ public final class RollingUpgrade {
           DisclosureEvent.MatchesConfirmed.class,
           CaseLinkEvent.CaseLinked.class,
           CaseLinkEvent.CaseUnlinked.class,
+          PersonEvent.SessionsEnded.class,
+          PrivacyEvent.PrivacyNoticeSaved.class,
           PublicReferralEvent.ReferralFormSwitched.class,
           PublicReferralEvent.PublicReferralHandled.class,
           FamilyEvent.SubjectRecorded.class,

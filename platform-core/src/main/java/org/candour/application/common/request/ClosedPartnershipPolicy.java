@@ -7,6 +7,7 @@ import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.Command;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.InvitationCommand;
+import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicationCommand;
@@ -27,6 +28,7 @@ final class ClosedPartnershipPolicy {
   private static final Set<Class<? extends Command>> REMOVE_ACCESS =
       Set.of(
           AppointmentCommand.EndAppointment.class,
+          PersonCommand.EndSessions.class,
           InvitationCommand.WithdrawInvitation.class,
           AccessCommand.EndAccess.class,
           AccessCommand.RefuseAccess.class,

@@ -167,6 +167,11 @@ public class ReferenceDataCache {
                     .filter(person -> data.names().containsKey(person.value())));
   }
 
+  /** Whether this node has read the partnership, and so knows without a query that it exists. */
+  public boolean knows(PartnershipId partnership) {
+    return lastRead.containsKey(partnership);
+  }
+
   private static List<StoredEntry> ofKind(List<StoredEntry> journal, Class<?> event) {
     String kind = StoredNames.of(event);
     return journal.stream().filter(entry -> entry.kind().equals(kind)).toList();

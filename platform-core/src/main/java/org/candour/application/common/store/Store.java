@@ -68,6 +68,11 @@ public interface Store {
      */
     <R> R repository(Class<R> type);
 
+    /**
+     * Runs the action if this transaction commits, so that a log never reports a rolled-back act.
+     */
+    void afterCommit(Runnable action);
+
     default PartnershipRepository partnerships() {
       return repository(PartnershipRepository.class);
     }

@@ -10,6 +10,8 @@ import java.util.Optional;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.crypto.AesGcmCipher;
 import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.security.SecurityEvent;
+import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
@@ -68,6 +70,7 @@ public class SessionService {
           return tx.repository(SessionRepository.class)
               .deleteStartedBefore(now.minus(limits.longest()).minus(ENDED_SESSION_RETENTION));
         });
+    SecurityLogEntry.of(SecurityEvent.SIGN_IN).by(person).log();
     return secret;
   }
 
@@ -117,9 +120,15 @@ public class SessionService {
         .inTransactionWithRetry(
             tx -> {
               Optional<SessionRow> row = tx.repository(SessionRepository.class).find(secret.hash());
-              return tx.repository(SessionRepository.class).end(secret.hash(), now)
-                  ? row.flatMap(SessionRow::ticket)
-                  : Optional.<ByteString>empty();
+              if (row.isEmpty()
+                  || !tx.repository(SessionRepository.class).end(secret.hash(), now)) {
+                return Optional.<ByteString>empty();
+              }
+              if (SessionState.of(row.get(), limits, now).signedIn()) {
+                tx.afterCommit(
+                    SecurityLogEntry.of(SecurityEvent.SIGN_OUT).by(row.get().person())::log);
+              }
+              return row.get().ticket();
             })
         .flatMap(cipher(secret)::decrypt)
         .map(ByteString::utf8);
@@ -150,13 +159,20 @@ public class SessionService {
   public int endOtherSessions(Secret here, Optional<String> handle) {
     Instant now = now();
     return store.inTransactionWithRetry(
-        tx ->
-            (int)
-                activeRows(tx, here, now).stream()
-                    .filter(row -> !row.id().equals(here.hash()))
-                    .filter(row -> handle.map(handle(row)::equals).orElse(true))
-                    .filter(row -> tx.repository(SessionRepository.class).end(row.id(), now))
-                    .count());
+        tx -> {
+          List<SessionRow> ended =
+              activeRows(tx, here, now).stream()
+                  .filter(row -> !row.id().equals(here.hash()))
+                  .filter(row -> handle.map(handle(row)::equals).orElse(true))
+                  .filter(row -> tx.repository(SessionRepository.class).end(row.id(), now))
+                  .toList();
+          if (!ended.isEmpty()) {
+            PersonId user = ended.get(0).person();
+            tx.afterCommit(
+                SecurityLogEntry.of(SecurityEvent.SESSIONS_ENDED).by(user).about(user)::log);
+          }
+          return ended.size();
+        });
   }
 
   private List<SessionRow> activeRows(Store.Tx tx, Secret here, Instant now) {

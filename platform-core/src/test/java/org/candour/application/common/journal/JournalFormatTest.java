@@ -120,6 +120,7 @@ import org.candour.domain.journal.PolicyEvent.PolicyReturned;
 import org.candour.domain.journal.PolicyEvent.PolicySent;
 import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
 import org.candour.domain.journal.PolicyEvent.ReadingConfirmed;
+import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.DayPlanned;
 import org.candour.domain.journal.ProgressEvent.Extended;
@@ -449,6 +450,8 @@ class JournalFormatTest {
         new PublicReferralEvent.PublicReferralHandled(
             "R-7K3M-Q9XD", PublicReferralEvent.Handling.ERASED, ANSWERS),
         new PersonEvent.HowToReach(MO, ANSWERS),
+        new PersonEvent.SessionsEnded(MO, MO),
+        new PrivacyEvent.PrivacyNoticeSaved(true, ANSWERS),
         new HistoryEvent.HistoryImported(List.of("past-1"), 3),
         new HistoryEvent.HistoryRemoved(List.of("past-1"), Optional.of("item-1"), ANSWERS),
         new Appointed(

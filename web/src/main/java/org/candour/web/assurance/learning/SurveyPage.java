@@ -42,6 +42,7 @@ public record SurveyPage(String status, String course, List<Question> questions)
     return PublicFrame.render(
         Response.fromResponse(response).status(status).build(),
         survey.partnership(),
+        PublicFrame.GENERAL_PRIVACY,
         templates::render);
   }
 

@@ -124,10 +124,12 @@ public class PublicReferralResource extends AbstractController {
   }
 
   private Response closed(FormData data) {
-    return render(PublicReferralFlow.closed(data), "Candour");
+    return PublicFrame.render(
+        PublicReferralFlow.closed(data), "Candour", PublicFrame.GENERAL_PRIVACY, templates::render);
   }
 
   private Response render(Response response, String heading) {
-    return PublicFrame.render(response, heading, templates::render);
+    return PublicFrame.render(
+        response, heading, PublicFrame.privacyOf(partnership), templates::render);
   }
 }

@@ -22,6 +22,7 @@ import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.PublicUrl;
+import org.candour.http.ServiceCookie;
 import org.candour.http.SessionCookie;
 import org.candour.web.common.CsrfCookie;
 
@@ -31,8 +32,6 @@ import org.candour.web.common.CsrfCookie;
  */
 @ApplicationScoped
 public class SavedForms {
-  private static final String COOKIE_NAME = "candour-kept";
-
   /**
    * The size limit for saving a form. After a larger one, such as a whole policy, going back
    * resubmits it.
@@ -215,13 +214,13 @@ public class SavedForms {
   }
 
   private static Optional<Secret> browserKey(HttpServletRequest request) {
-    return SessionCookie.value(request, PublicUrl.fromConfig().cookieName(COOKIE_NAME))
+    return SessionCookie.value(request, ServiceCookie.SAVED_FORMS.nameAt(PublicUrl.fromConfig()))
         .flatMap(Secret::of);
   }
 
   private String cookie(Secret browser) {
     PublicUrl address = PublicUrl.fromConfig();
-    return address.cookieName(COOKIE_NAME)
+    return ServiceCookie.SAVED_FORMS.nameAt(address)
         + "="
         + browser.value()
         + address.cookieAttributes("Lax")

@@ -15,15 +15,18 @@ import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.security.SecurityEvent;
+import org.candour.application.common.security.SecurityLogEntry;
+import org.candour.application.people.auth.SignInCutoffs;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.LoginFailedException;
 import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.http.Rejection;
 import org.candour.http.ScopeRefusedException;
 import org.candour.http.SecondFactorRequiredException;
 import org.candour.web.common.AbstractController;
@@ -46,6 +49,7 @@ public class OidcLoginController extends AbstractController {
   @Inject OidcLogin oidc;
   @Inject InvitedSignIn invitedSignIn;
   @Inject BrowserSessionService sessions;
+  @Inject SignInCutoffs cutoffs;
 
   @GET
   @Path("sign-in/go")
@@ -75,6 +79,9 @@ public class OidcLoginController extends AbstractController {
       OidcLogin.LoginResult arrival =
           oidc.completeLogin(request.getQueryString(), cookies(request));
       PersonId account = person(arrival);
+      if (cutoffs.refusesSignIn(account, arrival.authenticated())) {
+        return signInAgain(arrival, account);
+      }
       String next =
           invitedSignIn.complete(
               SignInController.safeRedirectTarget(arrival.to()),
@@ -90,7 +97,9 @@ public class OidcLoginController extends AbstractController {
       refused.cookies().forEach(cookie -> retry.header(HttpHeaders.SET_COOKIE, cookie));
       return retry.build();
     } catch (SecondFactorRequiredException required) {
-      LOG.info(() -> "OIDC login needs a second factor: " + required.getMessage());
+      SecurityLogEntry.of(SecurityEvent.SIGN_IN_FAILED)
+          .because(Rejection.SINGLE_FACTOR)
+          .log("OIDC login needs a second factor: " + required.getMessage(), null);
       Response.ResponseBuilder page =
           Response.fromResponse(
               PageResponses.show(
@@ -103,6 +112,26 @@ public class OidcLoginController extends AbstractController {
     } catch (LoginFailedException e) {
       return failed(e);
     }
+  }
+
+  /** Shows a page instead of redirecting, which would loop if the provider ignored the request. */
+  private Response signInAgain(OidcLogin.LoginResult arrival, PersonId account)
+      throws LoginFailedException {
+    SecurityLogEntry.of(SecurityEvent.SIGN_IN_FAILED)
+        .by(account)
+        .because(Rejection.SESSIONS_ENDED)
+        .log();
+    OidcLogin.LoginRedirect retry =
+        oidc.startReauthentication(arrival.to(), oidc.profile(arrival.ticket()).email());
+    return Response.fromResponse(
+            PageResponses.show(
+                403,
+                "auth/sign-in-again.vm",
+                Page.plain("Sign in again"),
+                retry.address().toString()))
+        .header(HttpHeaders.SET_COOKIE, arrival.cookie())
+        .header(HttpHeaders.SET_COOKIE, retry.cookie())
+        .build();
   }
 
   private void requireProvider() {
@@ -121,7 +150,9 @@ public class OidcLoginController extends AbstractController {
   }
 
   private Response failed(LoginFailedException why) {
-    LOG.log(Level.WARNING, why, () -> "OIDC login failed");
+    SecurityLogEntry.of(SecurityEvent.SIGN_IN_FAILED)
+        .because(why.why())
+        .log("OIDC login failed", why);
     SignInFailedPage page = SignInFailedPage.of(why.why());
     return PageResponses.show(page.status(), "auth/failed.vm", Page.plain(page.title()), page);
   }

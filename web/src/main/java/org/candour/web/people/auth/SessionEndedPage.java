@@ -26,7 +26,8 @@ public record SessionEndedPage(String idle, String longest, String kept, String 
         form);
   }
 
-  static String formatDuration(Duration length) {
+  /** Formats a timeout in words, such as "1 hour 30 minutes". */
+  public static String formatDuration(Duration length) {
     List<String> parts = new ArrayList<>();
     add(parts, length.toHours(), "hour");
     add(parts, length.toMinutesPart(), "minute");

@@ -54,6 +54,11 @@ public record SettingsPage(List<OptionCard> options) {
     if (caller.canManageSettings()) {
       options.add(
           new OptionCard(
+              "Privacy notice",
+              "Your data controller, data protection officer and lawful basis.",
+              base + "/privacy"));
+      options.add(
+          new OptionCard(
               "Integrations", "Notify other systems when a case changes.", base + "/callbacks"));
     }
     return new SettingsPage(options);

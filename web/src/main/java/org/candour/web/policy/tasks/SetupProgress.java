@@ -30,6 +30,7 @@ record SetupProgress(
     Status approver,
     boolean hasMembers,
     boolean hasSandbox,
+    boolean hasPrivacyNotice,
     Set<ByteString> skipped) {
 
   /** A part of the policy to check. Its name is part of a stored key, so do not rename it. */
@@ -129,6 +130,12 @@ record SetupProgress(
               default -> base + "/policy/versions";
             },
             keepsTemplate() ? Status.NOT_NEEDED : approval,
+            ""),
+        new SetupStep(
+            "Complete your privacy notice",
+            "Name your data controller, data protection officer and lawful basis.",
+            base + "/privacy/edit",
+            hasPrivacyNotice ? Status.COMPLETED : Status.TO_DO,
             ""),
         new SetupStep(
             "Invite your members",

@@ -17,6 +17,8 @@ import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.application.records.privacy.PrivacyNotice;
+import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -33,6 +35,7 @@ public class SetupProgressLoader {
   @Inject PeopleService peopleService;
   @Inject DraftLoader drafts;
   @Inject SandboxService sandboxes;
+  @Inject PrivacyNoticeService privacyNotices;
 
   SetupProgress load(Caller caller, SetupTaskState state) {
     List<VersionView> versions = versionService.all(caller.user());
@@ -59,6 +62,7 @@ public class SetupProgressLoader {
         approver(caller, draft, appointments),
         appointments.stream().anyMatch(status -> !holdsOneOf(status, unit)),
         sandboxes.of(caller.user().partnership()).isPresent(),
+        privacyNotices.find(caller.user()).filter(PrivacyNotice::isComplete).isPresent(),
         state.acceptedUnchanged());
   }
 

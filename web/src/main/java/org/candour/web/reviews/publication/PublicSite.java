@@ -89,12 +89,16 @@ public record PublicSite(
     return page(
         404,
         "public-message.vm",
-        new PublicFrame("Page not found", "", ""),
+        new PublicFrame("Page not found", "", "", PublicFrame.GENERAL_PRIVACY),
         "Check that the web address is correct.");
   }
 
   private static PublicFrame frame(String title, PublicPageService.Site site) {
-    return new PublicFrame(title, site.name(), PublicationUrls.site(site.partnership()));
+    return new PublicFrame(
+        title,
+        site.name(),
+        PublicationUrls.site(site.partnership()),
+        PublicFrame.privacyOf(site.partnership().value()));
   }
 
   private Html page(int status, String template, PublicFrame frame, Object view) {
@@ -103,10 +107,6 @@ public record PublicSite(
   }
 
   private Optional<PartnershipId> id() {
-    try {
-      return Optional.of(new PartnershipId(partnership));
-    } catch (IllegalArgumentException malformed) {
-      return Optional.empty();
-    }
+    return PartnershipId.parse(partnership);
   }
 }

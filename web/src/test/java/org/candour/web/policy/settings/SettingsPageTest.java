@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsPageTest {
   @ParameterizedTest
   @CsvSource({
-    "BUSINESS_UNIT, people policy tasks calendar history referrals retention subject-access callbacks",
+    "BUSINESS_UNIT, people policy tasks calendar history referrals retention subject-access privacy callbacks",
     "SCRUTINEER, people policy calendar history referrals",
     "MEMBER, people policy calendar"
   })

@@ -59,14 +59,14 @@ class OpenQuestionsTest {
                 open));
     assertTrue(html.contains("name=\"at\" value=\"bodies.safeguarding-partners.quorum\""), html);
     assertTrue(html.contains("Leave it not set"), html);
-    assertTrue(html.contains("You have 6 tasks left"), html);
+    assertTrue(html.contains("You have 7 tasks left"), html);
     assertTrue(html.contains("/people/invite?what=Business"), html);
   }
 
   private static SetupProgress progress(
       Framework latest, Status approval, Set<ByteString> skipped) {
     return new SetupProgress(
-        "/p/a", TEMPLATE, latest, approval, Status.TO_DO, false, false, skipped);
+        "/p/a", TEMPLATE, latest, approval, Status.TO_DO, false, false, false, skipped);
   }
 
   @Test
@@ -107,7 +107,8 @@ class OpenQuestionsTest {
 
     assertThat(kept.launchSteps())
         .extracting(SetupStep::status)
-        .containsExactly(Status.OPTIONAL, Status.OPTIONAL, Status.NOT_NEEDED, Status.TO_DO);
+        .containsExactly(
+            Status.OPTIONAL, Status.OPTIONAL, Status.NOT_NEEDED, Status.TO_DO, Status.TO_DO);
     assertThat(kept.launchSteps()).noneMatch(step -> step.hint().contains("approved"));
     assertThat(kept.existingWork()).noneMatch(step -> step.hint().contains("approved"));
   }

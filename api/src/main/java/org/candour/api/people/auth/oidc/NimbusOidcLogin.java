@@ -51,9 +51,6 @@ public class NimbusOidcLogin implements OidcLogin {
   /** Allowance for clock skew and for the time taken to redeem the code. */
   private static final Duration LEEWAY = Duration.ofMinutes(2);
 
-  /** Allows for verifying an email address and installing an authenticator app. */
-  private static final Duration TIME_TO_SIGN_IN = Duration.ofHours(1);
-
   /** How long the provider is assumed to be available after it has responded. */
   private static final Duration ASSUMED_AVAILABLE = Duration.ofSeconds(10);
 
@@ -97,6 +94,17 @@ public class NimbusOidcLogin implements OidcLogin {
   public LoginRedirect startLogin(String to) throws LoginFailedException {
     requireAvailable();
     return start(to, request -> request);
+  }
+
+  /**
+   * The attempt names the user. Without that hint, Keycloak asks for a password when it
+   * re-authenticates a user who signs in at their organisation.
+   */
+  @Override
+  public LoginRedirect startReauthentication(String to, Optional<String> email)
+      throws LoginFailedException {
+    return start(
+        to, request -> request.prompt(new Prompt(Prompt.Type.LOGIN)).loginHint(email.orElse(null)));
   }
 
   @Override
@@ -178,6 +186,7 @@ public class NimbusOidcLogin implements OidcLogin {
     requireSecondFactor(claims, attempt);
     return new LoginResult(
         claims.getSubject().getValue(),
+        claims.getAuthenticationTime().toInstant(),
         token.serialize(),
         attempt.to(),
         attempt.expiredCookie(address));
@@ -249,22 +258,13 @@ public class NimbusOidcLogin implements OidcLogin {
     }
   }
 
-  /**
-   * The new attempt names the user. Without that hint, Keycloak asks for a password when it
-   * re-authenticates a user who signs in at their organisation.
-   */
   private void requireSecondFactor(IDTokenClaimsSet claims, OidcLoginAttempt attempt)
       throws LoginFailedException, SecondFactorRequiredException {
     if (secondFactor.allowsSignIn(claims::getClaim)) {
       return;
     }
     LoginRedirect retry =
-        start(
-            attempt.to(),
-            request ->
-                request
-                    .prompt(new Prompt(Prompt.Type.LOGIN))
-                    .loginHint(claims.getStringClaim("email")));
+        startReauthentication(attempt.to(), Optional.ofNullable(claims.getStringClaim("email")));
     String provider = claims.getStringClaim("identity_provider");
     throw new SecondFactorRequiredException(
         (claims.getClaim("amr") == null

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.crypto.Secret;
 import org.candour.http.PublicUrl;
+import org.candour.http.ServiceCookie;
 
 /**
  * A sign-in attempt in progress.
@@ -21,7 +22,6 @@ import org.candour.http.PublicUrl;
  * @param to the page to open afterwards
  */
 record OidcLoginAttempt(Secret secret, String to) {
-  private static final String NAME = "candour-door-";
   private static final int NAME_SUFFIX_LENGTH = 8;
 
   static OidcLoginAttempt start(String to) {
@@ -71,8 +71,8 @@ record OidcLoginAttempt(Secret secret, String to) {
 
   private static String name(State state, PublicUrl address) {
     String text = state.getValue().replaceAll("[^A-Za-z0-9_-]", "");
-    return address.cookieName(
-        NAME + text.substring(0, Math.min(NAME_SUFFIX_LENGTH, text.length())));
+    return ServiceCookie.SIGN_IN_ATTEMPT.nameAt(address)
+        + text.substring(0, Math.min(NAME_SUFFIX_LENGTH, text.length()));
   }
 
   private static Optional<OidcLoginAttempt> read(String cookie) {

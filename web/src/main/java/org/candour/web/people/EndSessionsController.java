@@ -1,0 +1,77 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Optional;
+import org.candour.application.common.command.PeopleCommand;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
+import org.candour.application.people.PeopleView;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+
+/** Lets the business unit sign another person out everywhere. */
+@Path("p/{partnership}/people/sessions")
+@Controller
+@RequestScoped
+public class EndSessionsController extends AbstractController {
+  public record View(String name, String personId, String action, String back) {}
+
+  @Inject PeopleService peopleService;
+
+  @GET
+  public Response form(@Context UriInfo here) {
+    return flow(open(new FormData(here.getQueryParameters()))).show();
+  }
+
+  @POST
+  public Response end(FormData data) {
+    View view = open(data);
+    PeopleCommand command = new PersonCommand.EndSessions(new PersonId(view.personId()));
+    return flow(view)
+        .submit(
+            data,
+            options -> peopleService.execute(user(), command, options),
+            view.back(),
+            FlashMessage.SESSIONS_ENDED);
+  }
+
+  private View open(FormData data) {
+    Caller caller = caller();
+    PeopleView people =
+        peopleService.view(caller.user(), Optional.empty()).orElseThrow(NotFoundException::new);
+    AppointmentFormatter formatter = new AppointmentFormatter(people);
+    PersonId person =
+        formatter
+            .person(data.text("who"))
+            .filter(named -> people.canEndSessions(caller, named))
+            .orElseThrow(NotFoundException::new);
+    return new View(
+        formatter.name(person),
+        person.value(),
+        PeopleUrls.people(caller) + "/sessions",
+        PeopleUrls.person(caller, person));
+  }
+
+  private FormFlow flow(View view) {
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "people/end-sessions.vm",
+                PeopleUrls.subpage(caller(), "Sign a person out everywhere"),
+                view));
+  }
+}

@@ -1,0 +1,134 @@
+package org.candour.web.records.privacy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.common.command.SavePrivacyNotice;
+import org.candour.application.common.request.Caller;
+import org.candour.application.people.auth.SessionLimits;
+import org.candour.application.records.privacy.PrivacyNotice;
+import org.candour.application.records.privacy.PrivacyNoticeService;
+import org.candour.domain.journal.PrivacyDetail;
+import org.candour.http.MaxBodySize;
+import org.candour.http.PublicUrl;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.PublicFrame;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Shows members their partnership's privacy notice, and lets the business unit complete it. */
+@Path("p/{partnership}/privacy")
+@Controller
+@RequestScoped
+public class PrivacyNoticeController extends AbstractController {
+  private static final Control<Boolean> PUBLISHED = Control.checkbox("published");
+
+  /**
+   * The notice with what its editors need.
+   *
+   * @param edit the URL of the form; empty if the user cannot change the notice
+   * @param publicUrl where anyone can read it; empty while it is not public
+   */
+  public record View(PrivacyNoticePage notice, String edit, String publicUrl) {}
+
+  /** The URLs of the form. */
+  public record EditView(String action, String back) {}
+
+  @Inject PrivacyNoticeService notices;
+  @Inject SessionLimits limits;
+
+  @GET
+  public Response read(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
+    PrivacyNotice notice = saved();
+    return PageResponses.show(
+        "privacy/notice.vm",
+        Page.of(caller, MenuSection.SETTINGS, PrivacyNoticePage.TITLE)
+            .withBanner(FlashMessage.textFor(done)),
+        new View(
+            PrivacyNoticePage.of(notice, CookieRow.all(PublicUrl.fromConfig(), limits)),
+            caller.canManageSettings() && !caller.closed() ? url() + "/edit" : "",
+            notice.isPublic() ? PublicFrame.privacyOf(partnership) : ""));
+  }
+
+  @GET
+  @Path("edit")
+  public Response form() {
+    FormFlow flow = flow();
+    PrivacyNotice notice = saved();
+    FormData stored =
+        notice.published() ? FormData.empty().with(PUBLISHED.name(), "yes") : FormData.empty();
+    for (PrivacyDetail detail : PrivacyDetail.values()) {
+      stored = stored.with(detail.key(), notice.text(detail));
+    }
+    return flow.show(stored);
+  }
+
+  @POST
+  @Path("edit")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response save(FormData data) {
+    return flow()
+        .submit(
+            data,
+            options -> notices.save(user(), command(data), options),
+            url(),
+            FlashMessage.PRIVACY_NOTICE_SAVED);
+  }
+
+  private static SavePrivacyNotice command(FormData data) {
+    Function<PrivacyDetail, String> text = detail -> control(detail).find(data).orElse("");
+    return new SavePrivacyNotice(
+        text.apply(PrivacyDetail.CONTROLLER),
+        text.apply(PrivacyDetail.OFFICER),
+        text.apply(PrivacyDetail.LAWFUL_BASIS),
+        text.apply(PrivacyDetail.SHARED_WITH),
+        text.apply(PrivacyDetail.FULL_NOTICE),
+        PUBLISHED.find(data).isPresent());
+  }
+
+  private static Control<String> control(PrivacyDetail detail) {
+    return Control.text(detail.key());
+  }
+
+  private FormFlow flow() {
+    Caller caller = caller();
+    require(caller.canManageSettings());
+    Page page =
+        Page.of(caller, MenuSection.SETTINGS, "Complete your privacy notice")
+            .withBreadcrumbs(Link.to(PrivacyNoticePage.TITLE, url()));
+    List<Control<?>> controls = new ArrayList<>(List.of(PUBLISHED));
+    Stream.of(PrivacyDetail.values()).map(PrivacyNoticeController::control).forEach(controls::add);
+    return FormFlow.of(
+            form -> new FormPage("privacy/edit.vm", page, new EditView(url() + "/edit", url())))
+        .controls(controls);
+  }
+
+  private PrivacyNotice saved() {
+    return notices.find(user()).orElseThrow(NotFoundException::new);
+  }
+
+  private String url() {
+    return Urls.of("p", partnership, "privacy");
+  }
+}
