@@ -52,10 +52,14 @@ class ReleasedDatabaseTest {
     JsonNode expected = release.readJson("expected.json");
     try (InstallationFixture installation =
         InstallationFixture.on(release.loadDatabase().migrate())) {
+      Map<String, String> settings =
+          Map.of(
+              "candour.heads.folder", release.heads().toString(),
+              "candour.heads.key", "unused",
+              "candour.files.key", "unused");
       assertThat(
               new ApplicationEntryPoint()
-                  .verifyPartnerships(
-                      installation.database().runtime(), List.of(), release.heads()))
+                  .verifyPartnerships(installation.database().runtime(), List.of(), settings))
           .as("exit code of verify")
           .isZero();
 
