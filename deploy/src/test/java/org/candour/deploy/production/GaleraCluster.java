@@ -22,29 +22,16 @@ import org.candour.deploy.launch.Polling;
  */
 final class GaleraCluster implements AutoCloseable {
   static final int SIZE = 3;
-  private static final Path UNPACKED = Path.of("target/galera").toAbsolutePath();
-  private static final Path LIBRARY = UNPACKED.resolve("usr/lib/galera/libgalera_smm.so");
   private static final String SCRIPT = "wsrep_sst_copy";
-
-  /** Downloads the package using this machine's package lists, or else fresh private ones. */
-  private static final String FETCH =
-      """
-      set -- -qq -o APT::Sandbox::User=
-      if ! apt-get "$@" download galera-4; then
-        mkdir -p lists/partial
-        set -- "$@" -o "Dir::State::Lists=$(pwd)/lists" -o "Dir::Cache=$(pwd)"
-        apt-get "$@" update
-        apt-get "$@" download galera-4
-      fi
-      dpkg-deb -x galera-4_*.deb .
-      """;
 
   private final Path programs =
       Path.of(System.getProperty("candour.test.dist"), "mariadb").toAbsolutePath();
+  private final Path provider;
   private final Path folder;
   private final List<GaleraServer> servers = new ArrayList<>();
 
-  private GaleraCluster(Path folder) throws IOException {
+  private GaleraCluster(Path folder) throws IOException, InterruptedException {
+    this.provider = Downloads.fromDebian("galera-4").resolve("usr/lib/galera/libgalera_smm.so");
     this.folder = folder.toAbsolutePath();
     for (int i = 1; i <= SIZE; i++) {
       servers.add(new GaleraServer(this.folder.resolve("n" + i), this));
@@ -58,7 +45,6 @@ final class GaleraCluster implements AutoCloseable {
   }
 
   static GaleraCluster start(Path folder) throws IOException, InterruptedException, SQLException {
-    fetch();
     GaleraCluster cluster = new GaleraCluster(folder);
     try {
       cluster.servers.get(0).bootstrap();
@@ -75,18 +61,6 @@ final class GaleraCluster implements AutoCloseable {
     }
   }
 
-  private static void fetch() throws IOException, InterruptedException {
-    if (!Files.exists(LIBRARY)) {
-      Files.createDirectories(UNPACKED);
-      Process fetched =
-          new ProcessBuilder("sh", "-ec", FETCH).directory(UNPACKED.toFile()).inheritIO().start();
-      if (fetched.waitFor() != 0) {
-        throw new IOException(
-            "Debian's package galera-4 could not be fetched. It needs apt-get and dpkg-deb.");
-      }
-    }
-  }
-
   private void makeAccounts() throws IOException, SQLException {
     try (Connection root = servers.get(0).asAdministrator();
         Statement statement = root.createStatement()) {
@@ -99,7 +73,7 @@ final class GaleraCluster implements AutoCloseable {
   }
 
   Path provider() {
-    return LIBRARY;
+    return provider;
   }
 
   /** Returns the directory of the state transfer script, which gives a joining server its data. */
