@@ -112,7 +112,7 @@ final class KeycloakBackedService implements AutoCloseable {
   }
 
   static String linkIn(String email) {
-    return find("http://\\S+", email);
+    return find("https?://\\S+", email);
   }
 
   String codeSentTo(String address) {
@@ -132,7 +132,7 @@ final class KeycloakBackedService implements AutoCloseable {
     }
   }
 
-  private static String plainText(MimeMessage message) {
+  static String plainText(MimeMessage message) {
     try {
       return message.getSubject()
           + "\n"

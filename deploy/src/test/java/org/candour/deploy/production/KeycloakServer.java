@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -15,78 +16,118 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.candour.deploy.launch.CommandRun;
 import org.candour.deploy.launch.RunningService;
 
 /**
- * A real Keycloak with three fictional users, started with the bundled script and realm. It keeps
- * no data after it stops.
+ * A real Keycloak with the bundled realm and three fictional users. It keeps no data after it
+ * stops.
  */
 final class KeycloakServer implements AutoCloseable {
   static final String PAGES_SECRET = "a secret for the pages of this test";
   static final String PROGRAMS_SECRET = "a secret for the programs of this test";
   private static final String ADMIN = "administrator";
   private static final String ADMIN_CLIENT = "set-up";
+  private static final Path PEOPLE = Path.of("src/test/resources/sign-in/people.json");
   private static final Duration PATIENCE = Duration.ofMinutes(15);
   private static final JsonMapper JSON = new JsonMapper();
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private final int port = RunningService.freePort();
+  private final int port;
   private final Path said;
   private final Process process;
 
-  private KeycloakServer(URI service, int mailPort) {
-    try {
-      said = Files.createDirectories(Path.of("target/it")).resolve("sign-in-server.txt");
-      ProcessBuilder command =
-          new ProcessBuilder("sh", "sign-in-server/start", Integer.toString(port), "--db=dev-mem");
-      command
-          .environment()
-          .putAll(
-              Map.of(
-                  "CANDOUR_ADDRESS_PUBLIC",
-                  service.toString(),
-                  "CANDOUR_SIGN_IN_SECRET",
-                  PAGES_SECRET,
-                  "CANDOUR_SUPPORT_CONTACT",
-                  KeycloakBackedService.SUPPORT,
-                  "CANDOUR_PROGRAMS_SECRET",
-                  PROGRAMS_SECRET,
-                  "CANDOUR_SIGN_IN_PEOPLE",
-                  "src/test/resources/sign-in/people.json",
-                  "JAVA_OPTS_APPEND",
-                  "-XX:TieredStopAtLevel=1",
-                  "KC_BOOTSTRAP_ADMIN_USERNAME",
-                  ADMIN,
-                  "KC_BOOTSTRAP_ADMIN_PASSWORD",
-                  ADMIN));
-      command
-          .environment()
-          .putAll(
-              Map.of(
-                  "KC_BOOTSTRAP_ADMIN_CLIENT_ID",
-                  ADMIN_CLIENT,
-                  "KC_BOOTSTRAP_ADMIN_CLIENT_SECRET",
-                  ADMIN,
-                  "SIGN_IN_MAIL_HOST",
-                  "127.0.0.1",
-                  "SIGN_IN_MAIL_PORT",
-                  Integer.toString(mailPort),
-                  "SIGN_IN_MAIL_STARTTLS",
-                  "false"));
-      process = command.redirectErrorStream(true).redirectOutput(said.toFile()).start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private KeycloakServer(int port, Process process, Path said) {
+    this.port = port;
+    this.process = process;
+    this.said = said;
   }
 
-  /** Starts Keycloak asynchronously; {@link #await} waits until it is ready. */
-  static KeycloakServer begin(URI service, int mailPort) {
-    return new KeycloakServer(service, mailPort);
+  /** Starts Keycloak asynchronously in development mode; {@link #await} waits until it is ready. */
+  static KeycloakServer begin(URI service, int mailPort) throws IOException {
+    int port = RunningService.freePort();
+    Path said = Files.createDirectories(Path.of("target/it")).resolve("sign-in-server.txt");
+    ProcessBuilder command =
+        new ProcessBuilder("sh", "sign-in-server/start", Integer.toString(port), "--db=dev-mem");
+    command.environment().putAll(environment(service));
+    command
+        .environment()
+        .putAll(
+            Map.of(
+                "CANDOUR_SIGN_IN_PEOPLE",
+                PEOPLE.toString(),
+                "SIGN_IN_MAIL_HOST",
+                "127.0.0.1",
+                "SIGN_IN_MAIL_PORT",
+                Integer.toString(mailPort),
+                "SIGN_IN_MAIL_STARTTLS",
+                "false"));
+    return new KeycloakServer(
+        port, command.redirectErrorStream(true).redirectOutput(said.toFile()).start(), said);
+  }
+
+  /**
+   * Starts a copy of Keycloak asynchronously in production mode behind the proxy, with the realm
+   * and the extension of a release. It sends no email.
+   */
+  static KeycloakServer beginBehind(NginxServer proxy, UnprivilegedHost host, Path release)
+      throws IOException, InterruptedException {
+    CommandRun build = CommandRun.of(new ProcessBuilder("sh", "sign-in-server/build"));
+    build.expect(0);
+    Path downloaded = Path.of(build.output().lines().reduce((line, next) -> next).orElseThrow());
+    Path home = host.directory("opt/keycloak");
+    for (String part : List.of("bin", "conf", "lib")) {
+      host.copy(downloaded.resolve(part), "opt/keycloak/" + part);
+    }
+    host.directory("opt/keycloak/providers");
+    host.directory("opt/keycloak/data/import");
+    Path shipped = release.resolve("deploy/sign-in-server");
+    host.copy(shipped.resolve("candour-keycloak.jar"), "opt/keycloak/providers/candour.jar");
+    host.copy(shipped.resolve("realm.json"), "opt/keycloak/data/import/candour-realm.json");
+    host.copy(PEOPLE, "opt/keycloak/data/import/candour-users-0.json");
+    // With a list of hosts of its own, Java asks no name server.
+    String names = "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n";
+    Path hosts = host.write("opt/keycloak/hosts", names);
+    Map<String, String> environment = new HashMap<>(environment(proxy.serviceUrl()));
+    environment.merge("JAVA_OPTS_APPEND", " -Djdk.net.hosts.file=" + hosts, String::concat);
+    UnprivilegedHost.Server server =
+        host.start(
+            "keycloak",
+            environment,
+            List.of(
+                "sh",
+                home + "/bin/kc.sh",
+                "start",
+                "--import-realm",
+                "--db=dev-file",
+                "--cache=local",
+                "--http-enabled=true",
+                "--http-host=127.0.0.1",
+                "--http-port=" + proxy.keycloakPort(),
+                "--proxy-headers=xforwarded",
+                "--hostname=" + proxy.signInUrl()));
+    return new KeycloakServer(proxy.keycloakPort(), server.process(), server.log());
+  }
+
+  private static Map<String, String> environment(URI service) {
+    return Map.of(
+        "CANDOUR_ADDRESS_PUBLIC", service.toString(),
+        "CANDOUR_SIGN_IN_SECRET", PAGES_SECRET,
+        "CANDOUR_SUPPORT_CONTACT", KeycloakBackedService.SUPPORT,
+        "CANDOUR_PROGRAMS_SECRET", PROGRAMS_SECRET,
+        "JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1",
+        "JAVA_OPTS_KC_HEAP", "-Xms64m -Xmx512m",
+        "KC_BOOTSTRAP_ADMIN_USERNAME", ADMIN,
+        "KC_BOOTSTRAP_ADMIN_PASSWORD", ADMIN,
+        "KC_BOOTSTRAP_ADMIN_CLIENT_ID", ADMIN_CLIENT,
+        "KC_BOOTSTRAP_ADMIN_CLIENT_SECRET", ADMIN);
   }
 
   KeycloakServer await() {
