@@ -10,7 +10,7 @@ class ResourceScannerTest {
   @Test
   void finds_annotated_classes_and_adds_the_shared_providers() {
     assertThat(ResourceScanner.scan(ResourceScanner.class, String.class))
-        .containsExactly(EndpointNameFilter.class, String.class);
+        .containsExactly(EndpointNameFilter.class, SecurityLogFilter.class, String.class);
   }
 
   @Test
