@@ -74,6 +74,9 @@ public sealed interface ReportEvent extends JournalEvent {
     /** The answer key for the tables. */
     public static final String TABLES = "report-tables";
 
+    /** The key of the title in a row of {@link #TABLES}. */
+    public static final String TITLE = "title";
+
     /** Followed by a number, the answer key for a text that the tables quote. */
     public static final String QUOTATION = "report-quotation-";
 

@@ -69,7 +69,8 @@ public final class AuditFields {
     return new Field(id, label, Optional.empty(), kind, List.of(), true);
   }
 
-  private static Field group(String id, String label, Field... parts) {
+  /** Returns a built-in group of optional parts. */
+  public static Field group(String id, String label, Field... parts) {
     return new Field(
             id,
             label,

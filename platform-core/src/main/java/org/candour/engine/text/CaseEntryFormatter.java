@@ -10,6 +10,7 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -22,8 +23,11 @@ import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -32,6 +36,7 @@ import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -165,7 +170,7 @@ public record CaseEntryFormatter(
         .filter(id -> !id.equals(Disagreement.PROPOSED) || Disagreement.in(entry.event()).isEmpty())
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
         .sorted()
-        .map(CaseEntryFormatter::builtInField)
+        .map(this::builtInField)
         .forEach(fields::add);
     if (entry.event() instanceof ProgressEvent.StepDone
         || entry.event() instanceof CorrectionEvent.Corrected) {
@@ -176,7 +181,43 @@ public record CaseEntryFormatter(
   }
 
   /** Creates a field for a built-in answer, such as a reason, that no framework defines. */
-  private static Field builtInField(String id) {
+  private Field builtInField(String id) {
+    return switch (id) {
+      case ScrutinyAuditEvent.OWN_OPTION ->
+          new Field(
+              id,
+              FrameworkNames.builtInLabel(id),
+              Optional.empty(),
+              FieldKind.CHOICE,
+              decisionOptions(),
+              true);
+      case ScrutinyAuditEvent.TOTALS ->
+          AuditFields.group(
+              id,
+              FrameworkNames.builtInLabel(id),
+              textPart(ScrutinyAuditEvent.LABEL, "Measure"),
+              textPart(ScrutinyAuditEvent.RESULT, "Result"));
+      case ReportFiguresFrozen.TABLES ->
+          AuditFields.group(
+              id, FrameworkNames.builtInLabel(id), textPart(ReportFiguresFrozen.TITLE, "Title"));
+      default -> builtInText(id);
+    };
+  }
+
+  /** Returns the options of the decisions that a scrutineer can audit. */
+  private List<Option> decisionOptions() {
+    return assessment.reviews().stream()
+        .flatMap(review -> ReviewOutcome.mainDecisions(review.type()).stream())
+        .flatMap(decision -> decision.options().stream())
+        .map(option -> new Option(option.id(), option.label()))
+        .toList();
+  }
+
+  private static Field textPart(String id, String label) {
+    return new Field(id, label, Optional.empty(), FieldKind.TEXT, List.of(), true);
+  }
+
+  private static Field builtInText(String id) {
     return new Field(
         id,
         switch (id) {
@@ -197,11 +238,24 @@ public record CaseEntryFormatter(
    * because their ids may clash with a reason given elsewhere.
    */
   private List<PathwayQuestion> questions(JournalEntry entry) {
+    if (entry.event() instanceof ScrutinyAuditEvent.WorksheetSaved
+        || entry.event() instanceof ScrutinyAuditEvent.WorksheetFiled) {
+      return worksheetQuestions(entry);
+    }
     String step = text(entry).step();
     boolean referral =
         entry.event() instanceof ReviewEvent.ReviewOpened
             || entry.event() instanceof CorrectionEvent.Corrected;
     return step.isEmpty() && !referral ? List.of() : questions(step, frameworkOf(entry));
+  }
+
+  /** A worksheet is kept in the sampled case, but its questions belong to a type of audit. */
+  private List<PathwayQuestion> worksheetQuestions(JournalEntry entry) {
+    return Stream.concat(frameworkOf(entry).stream(), frameworks.versions().stream())
+        .flatMap(version -> version.matterTypes().stream())
+        .filter(type -> ScrutinyRules.reportStep(type).isPresent())
+        .flatMap(type -> ScrutinyRules.worksheet(type).stream())
+        .toList();
   }
 
   private List<PathwayQuestion> questions(String step, Optional<Framework> judged) {

@@ -51,6 +51,12 @@ public final class FrameworkNames {
 
   /** Returns the label of a built-in answer that no framework defines. */
   static String builtInLabel(String id) {
+    if (id.startsWith(ScrutinyAuditEvent.RECOMMENDATION)) {
+      return "Recommendation " + id.substring(ScrutinyAuditEvent.RECOMMENDATION.length());
+    }
+    if (id.startsWith(ReportEvent.ReportFiguresFrozen.QUOTATION)) {
+      return "Text quoted in a table";
+    }
     return switch (id) {
       case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
       case AgencyEvent.AgenciesAsked.PERIOD_FROM -> "Start of the period to cover";
@@ -93,6 +99,7 @@ public final class FrameworkNames {
       case CommissionEvent.DESCRIPTION -> "What it is for";
       case CommissionEvent.MESSAGE -> "Message";
       case ReportEvent.ReportSectionSaved.TEXT -> "Text";
+      case ReportEvent.ReportFiguresFrozen.TABLES -> "Tables";
       case PublicationEvent.TITLE -> "Public title";
       case PublicationEvent.SUMMARY -> "Public summary";
       case PublicationEvent.REVIEWER -> "Reviewer’s name";
