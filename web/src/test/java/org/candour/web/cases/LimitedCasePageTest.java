@@ -118,6 +118,18 @@ class LimitedCasePageTest {
   }
 
   @Test
+  void shows_a_case_detail_as_its_label_then_its_answer_and_not_as_a_person() {
+    CaseView view =
+        CasePageFixture.withStep("kent", "agency-summaries")
+            .referredWith(Map.of("died", new Value.YesNo(false)))
+            .view();
+
+    assertThat(render(view))
+        .containsSubsequence("Who this is about", ">Case details</h3>", "<dl")
+        .containsPattern(">The child died</dt><dd[^>]*>No</dd>");
+  }
+
+  @Test
   void offers_nothing_to_start_without_a_request() {
     assertThat(render(asking().findFirst().orElseThrow().view()))
         .doesNotContain("govuk-button--start", "Secure your records");
