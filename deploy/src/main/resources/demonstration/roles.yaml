@@ -4,7 +4,7 @@
   partnership: mk-together
   person: grace-adeyemi
   picture: clocks
-  waiting: has 4 live reviews. One has just begun, and another needs one more return before its panel meets.
+  waiting: has several live reviews. One has just begun, and another needs one more return before its panel meets.
 - role: School safeguarding lead
   partnership: kent
   person: joanna-reeve
