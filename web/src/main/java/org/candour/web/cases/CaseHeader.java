@@ -10,6 +10,7 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.ScrutinyAuditEvent.ScrutinyReportSubmitted;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
@@ -205,6 +206,18 @@ public record CaseHeader(
         ? Urls.of("p", caller.user().partnership().value(), "reports")
             + "?reference="
             + Urls.encode(matter.reference())
+        : "";
+  }
+
+  /** Returns the URL of a scrutineer's submitted report; empty if the user has none to read. */
+  public static String scrutinyReportUrl(CaseView view) {
+    boolean readable =
+        view.assessment().matter().filter(matter -> view.reads(matter.review())).isPresent()
+            && view.history().stream()
+                .anyMatch(entry -> entry.event() instanceof ScrutinyReportSubmitted);
+    String partnership = view.caller().user().partnership().value();
+    return readable
+        ? Urls.of("p", partnership, "scrutiny", "audits", view.reference(), "report")
         : "";
   }
 }

@@ -26,6 +26,7 @@ import org.candour.web.common.form.AnswerLine;
  * @param register the register that lists it
  * @param scores its scores, newest first
  * @param reportHref the report on a period that it produces; empty if it has none
+ * @param scrutinyReportHref the scrutineer's submitted report; empty if the user has none to read
  */
 public record MatterPage(
     Link register,
@@ -33,6 +34,7 @@ public record MatterPage(
     List<String> factors,
     List<Score> scores,
     String reportHref,
+    String scrutinyReportHref,
     boolean audit) {
   /** The page of a reader who sees the whole matter. */
   public record Full(MatterPage matter, CasePage overview, List<Link> actions) {}
@@ -80,6 +82,7 @@ public record MatterPage(
         factors.stream().map(Field::label).toList(),
         scores,
         CaseHeader.periodReportUrl(caller, matter),
+        CaseHeader.scrutinyReportUrl(view),
         type.audit().isPresent());
   }
 

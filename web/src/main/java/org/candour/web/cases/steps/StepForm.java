@@ -158,7 +158,8 @@ final class StepForm {
         OutstandingReturnsWarning.of(view, target.review(), offer.act()),
         EarlierDecision.answeredBy(view, reviewStatus, target.step()),
         PlanSummary.of(view, target.review(), step),
-        ReportSummary.sentAt(view, target.review(), target.step()).stream().toList());
+        ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
+        CaseHeader.scrutinyReportUrl(view));
   }
 
   /** Returns what the form starts with: a settlement starts from the answers that were proposed. */

@@ -50,6 +50,7 @@ public record StepPage(
    * @param notAnswered for a decision, the agencies with outstanding returns
    * @param earlier the decisions that this step responds to
    * @param reports the report that this step sends, if any
+   * @param scrutinyReportHref the scrutineer's submitted report; empty if the user has none to read
    */
   public record Briefing(
       String owner,
@@ -59,7 +60,8 @@ public record StepPage(
       List<String> notAnswered,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
-      List<ReportSummary> reports) {}
+      List<ReportSummary> reports,
+      String scrutinyReportHref) {}
 
   /**
    * The choice between the action's options.
