@@ -97,6 +97,8 @@ public enum FlashMessage {
   SIGNED_OUT("Signed out. Your remaining sessions are listed below."),
   SESSIONS_ENDED("They have been signed out everywhere, and must sign in again."),
   PRIVACY_NOTICE_SAVED("Privacy notice saved."),
+  PRIVACY_NOTICE_INCOMPLETE(
+      "Privacy notice saved, but it is not complete and visitors can see it."),
   DRAFTED("The draft has been saved. Your policy in force has not changed."),
   KEPT_BOTH("The draft has been saved. It also keeps the changes that your colleagues made."),
   THROWN_AWAY("The draft has been deleted. Your policy in force has not changed."),
@@ -220,8 +222,9 @@ public enum FlashMessage {
             NOT_SENT_AGAIN,
             NOTHING_TO_CHASE,
             FORM_UNAVAILABLE,
+            PRIVACY_NOTICE_INCOMPLETE,
             SHARED_TEXT_TO_CHECK)
-        .anyMatch(message -> message.text.equals(text));
+        .anyMatch(message -> text.startsWith(message.text));
   }
 
   public String text() {

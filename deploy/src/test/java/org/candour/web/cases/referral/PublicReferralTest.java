@@ -42,6 +42,7 @@ import org.candour.application.common.command.PublicReferralCommand.AddReferral;
 import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
 import org.candour.application.common.command.PublicReferralCommand.EraseReferral;
 import org.candour.application.common.command.PublicReferralCommand.HoldReferral;
+import org.candour.application.common.command.SavePrivacyNotice;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.messaging.mail.MailFailure;
@@ -314,6 +315,23 @@ class PublicReferralTest {
     assertThat(sendPage(desk.answers("A scald."))).contains("Referral received");
   }
 
+  @Test
+  void has_a_switch_that_warns_of_an_incomplete_privacy_notice() {
+    assertThat(inboxPage("mo"))
+        .contains("anyone can also read", "Your privacy notice is not complete", "/privacy/edit\"");
+
+    done(
+        desk.casework
+            .privacyNotices()
+            .save(
+                desk.user("mo"),
+                new SavePrivacyNotice(
+                    "The council", "dpo@example.org", "Public task", "", "", false),
+                CommandOptions.now()));
+
+    assertThat(inboxPage("mo")).contains("anyone can also read").doesNotContain("is not complete");
+  }
+
   private String inboxPage(String person) {
     ReferralInbox listed = desk.waiting(person);
     return TEMPLATES.render(
@@ -324,7 +342,10 @@ class PublicReferralTest {
             "csrf",
             Page.NO_FORM,
             "view",
-            ReferralInboxPage.of(listed, desk.casework.referralInbox().senders(listed))));
+            ReferralInboxPage.of(
+                listed,
+                desk.casework.referralInbox().senders(listed),
+                desk.casework.privacyNotices().find(desk.user(person)).orElseThrow())));
   }
 
   @Test

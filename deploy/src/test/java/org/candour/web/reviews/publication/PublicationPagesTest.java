@@ -147,8 +147,12 @@ class PublicationPagesTest {
     assertThat(
             render(
                 "publications.vm",
-                PublicationsPage.of(review.publicPage.settings(review.user("mo")).orElseThrow())))
-        .contains("Turn on the public page", review.reference);
+                PublicationsPage.of(
+                    review.publicPage.settings(review.user("mo")).orElseThrow(),
+                    review.casework.privacyNotices().find(review.user("mo")).orElseThrow())))
+        .contains(review.reference)
+        .containsSubsequence(
+            "Your privacy notice is not complete", "/privacy/edit\"", "Turn on the public page");
   }
 
   @Test

@@ -40,9 +40,14 @@ public record PrivacyNotice(
     return details.getOrDefault(detail, "");
   }
 
-  public boolean isComplete() {
+  /** Returns the required details that have not been given. */
+  public List<PrivacyDetail> missing() {
     return Stream.of(PrivacyDetail.values())
-        .filter(PrivacyDetail::required)
-        .allMatch(details::containsKey);
+        .filter(detail -> detail.required() && !details.containsKey(detail))
+        .toList();
+  }
+
+  public boolean isComplete() {
+    return missing().isEmpty();
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -43,6 +44,7 @@ public class ReferralInboxController extends AbstractController {
       Control.narrative("reason", "The reason").required("Enter the reason");
 
   @Inject ReferralInboxService inbox;
+  @Inject PrivacyNoticeService privacyNotices;
 
   @GET
   public Response list(
@@ -106,6 +108,9 @@ public class ReferralInboxController extends AbstractController {
             new FormPage(
                 "cases/referral/inbox.vm",
                 layout,
-                ReferralInboxPage.of(listed, inbox.senders(listed))));
+                ReferralInboxPage.of(
+                    listed,
+                    inbox.senders(listed),
+                    privacyNotices.find(user()).orElseThrow(NotFoundException::new))));
   }
 }

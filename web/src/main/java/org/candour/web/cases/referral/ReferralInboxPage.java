@@ -6,9 +6,11 @@ import java.util.stream.Stream;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.records.privacy.PrivacyNotice;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
+import org.candour.web.records.privacy.PrivacyNoticeLink;
 
 /** View model of the list of public referrals, with the switch for the form. */
 public record ReferralInboxPage(
@@ -20,6 +22,7 @@ public record ReferralInboxPage(
     String here,
     Map<String, String> senders,
     String formHref,
+    PrivacyNoticeLink privacyNotice,
     List<Link> tabs,
     List<Row> rows,
     Pager pager) {
@@ -58,7 +61,8 @@ public record ReferralInboxPage(
     return senders.getOrDefault(row.reference(), "");
   }
 
-  static ReferralInboxPage of(ReferralInbox inbox, Map<String, String> senders) {
+  static ReferralInboxPage of(
+      ReferralInbox inbox, Map<String, String> senders, PrivacyNotice notice) {
     Caller caller = inbox.caller();
     String url = ReferralUrls.inbox(caller);
     // The other lists are reached from the retention page.
@@ -83,6 +87,7 @@ public record ReferralInboxPage(
         url + "?page=" + inbox.items().number(),
         senders,
         ReferralUrls.publicForm(caller.user().partnership().value()),
+        PrivacyNoticeLink.of(notice),
         tabs,
         inbox.items().rows().stream().map(item -> Row.of(item, caller)).toList(),
         Pager.of(inbox.items(), url + "?show=" + inbox.filter().code() + "&page="));

@@ -19,6 +19,7 @@ import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.records.privacy.PrivacyNotice;
 import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.domain.journal.PrivacyDetail;
+import org.candour.domain.rule.Sentence;
 import org.candour.http.MaxBodySize;
 import org.candour.http.PublicUrl;
 import org.candour.web.common.AbstractController;
@@ -51,8 +52,14 @@ public class PrivacyNoticeController extends AbstractController {
    */
   public record View(PrivacyNoticePage notice, String edit, String publicUrl) {}
 
-  /** The URLs of the form. */
-  public record EditView(String action, String back) {}
+  /** The heading and URLs of the form. */
+  public record EditView(String heading, String action, String back) {
+    static EditView of(PrivacyNotice notice) {
+      PrivacyNoticeLink link = PrivacyNoticeLink.of(notice);
+      String verb = notice.isComplete() ? "Change" : "Complete";
+      return new EditView(verb + " your privacy notice", link.edit(), link.href());
+    }
+  }
 
   @Inject PrivacyNoticeService notices;
   @Inject SessionLimits limits;
@@ -64,18 +71,33 @@ public class PrivacyNoticeController extends AbstractController {
     return PageResponses.show(
         "privacy/notice.vm",
         Page.of(caller, MenuSection.SETTINGS, PrivacyNoticePage.TITLE)
-            .withBanner(FlashMessage.textFor(done)),
+            .withBanner(banner(notice, done)),
         new View(
             PrivacyNoticePage.of(notice, CookieRow.all(PublicUrl.fromConfig(), limits)),
             caller.canManageSettings() && !caller.closed() ? url() + "/edit" : "",
             notice.isPublic() ? PublicFrame.privacyOf(partnership) : ""));
   }
 
+  /** After a save, says what a public notice still lacks. */
+  static String banner(PrivacyNotice notice, @Nullable String done) {
+    String text = FlashMessage.textFor(done);
+    boolean saved = text.equals(FlashMessage.PRIVACY_NOTICE_SAVED.text());
+    if (!saved || !notice.isPublic() || notice.isComplete()) {
+      return text;
+    }
+    List<String> missing =
+        notice.missing().stream().map(detail -> Sentence.uncapitalise(detail.label())).toList();
+    return FlashMessage.PRIVACY_NOTICE_INCOMPLETE.text()
+        + " Add your "
+        + Sentence.and(missing)
+        + ".";
+  }
+
   @GET
   @Path("edit")
   public Response form() {
-    FormFlow flow = flow();
     PrivacyNotice notice = saved();
+    FormFlow flow = flow(notice);
     FormData stored =
         notice.published() ? FormData.empty().with(PUBLISHED.name(), "yes") : FormData.empty();
     for (PrivacyDetail detail : PrivacyDetail.values()) {
@@ -88,7 +110,7 @@ public class PrivacyNoticeController extends AbstractController {
   @Path("edit")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(FormData data) {
-    return flow()
+    return flow(saved())
         .submit(
             data,
             options -> notices.save(user(), command(data), options),
@@ -111,17 +133,16 @@ public class PrivacyNoticeController extends AbstractController {
     return Control.text(detail.key());
   }
 
-  private FormFlow flow() {
+  private FormFlow flow(PrivacyNotice notice) {
     Caller caller = caller();
     require(caller.canManageSettings());
+    EditView view = EditView.of(notice);
     Page page =
-        Page.of(caller, MenuSection.SETTINGS, "Complete your privacy notice")
+        Page.of(caller, MenuSection.SETTINGS, view.heading())
             .withBreadcrumbs(Link.to(PrivacyNoticePage.TITLE, url()));
     List<Control<?>> controls = new ArrayList<>(List.of(PUBLISHED));
     Stream.of(PrivacyDetail.values()).map(PrivacyNoticeController::control).forEach(controls::add);
-    return FormFlow.of(
-            form -> new FormPage("privacy/edit.vm", page, new EditView(url() + "/edit", url())))
-        .controls(controls);
+    return FormFlow.of(form -> new FormPage("privacy/edit.vm", page, view)).controls(controls);
   }
 
   private PrivacyNotice saved() {

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Set;
+import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PublicationsController extends AbstractController {
   @Inject PublicPageService publicPage;
+  @Inject PrivacyNoticeService privacyNotices;
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
@@ -58,6 +60,7 @@ public class PublicationsController extends AbstractController {
         "publication/publications.vm",
         Page.of(settings.caller(), MenuSection.BUSINESS, "Publications")
             .withBanner(FlashMessage.textFor(done)),
-        PublicationsPage.of(settings));
+        PublicationsPage.of(
+            settings, privacyNotices.find(user()).orElseThrow(NotFoundException::new)));
   }
 }
