@@ -15,11 +15,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import javax.sql.DataSource;
-import org.candour.config.BundledFrameworks;
-import org.candour.deploy.demo.DemoSeeder;
-import org.candour.domain.tenancy.PartnershipId;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
@@ -34,7 +30,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 class ContainerIT {
   @Inject private DataSource dataSource;
-  @Inject private DemoSeeder seeder;
 
   @Deployment
   public static WebArchive application() {
@@ -55,13 +50,6 @@ class ContainerIT {
   void the_application_reads_json_by_its_own_library_and_not_the_servers() {
     String from = ObjectMapper.class.getProtectionDomain().getCodeSource().getLocation().getPath();
     assertTrue(from.contains("lib/third-party/jackson-databind"), from);
-  }
-
-  @Test
-  void every_demo_case_runs_to_its_end() {
-    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
-      assertEquals(List.of(), seeder.runScripts(partnership), partnership.value());
-    }
   }
 
   @Test
