@@ -11,6 +11,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
@@ -394,5 +395,15 @@ public record StepStatus(
     RETURNED,
     /** In disagreement, and on the escalation path. */
     WITH_LADDER
+  }
+
+  /** Returns who may extend one of its deadlines; empty if the policy does not say. */
+  public List<Owner> extensionGrantors(StepDeadline deadline) {
+    return step.limits().stream()
+        .filter(limit -> limit.rule().id().equals(deadline.rule().id()))
+        .flatMap(limit -> limit.extension().stream())
+        .flatMap(TimeLimit.Extension::chain)
+        .flatMap(extension -> extension.by().stream())
+        .toList();
   }
 }

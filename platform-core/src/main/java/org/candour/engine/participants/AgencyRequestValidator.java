@@ -1,7 +1,6 @@
 package org.candour.engine.participants;
 
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -9,7 +8,6 @@ import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -101,7 +99,7 @@ public record AgencyRequestValidator(
               .contains(due.responsibleParty().replaceFirst("^agency:", ""))) {
         continue;
       }
-      List<Owner> others = extensionGrantors(status, due);
+      List<Owner> others = status.extensionGrantors(due);
       if (!others.isEmpty() && others.stream().noneMatch(this::holds)) {
         result.addViolation(
             Reason.authority(
@@ -145,16 +143,5 @@ public record AgencyRequestValidator(
   private boolean holds(Owner owner) {
     return owner.isHeldBy(
         proposal.by().person(), authority.day(), authority.seats(framework, assessment.facts()));
-  }
-
-  /** Returns who may grant an extension under the policy; empty if the policy does not say. */
-  private static List<Owner> extensionGrantors(StepStatus status, StepDeadline due) {
-    return status.step().limits().stream()
-        .filter(limit -> limit.rule().id().equals(due.rule().id()))
-        .flatMap(limit -> limit.extension().stream())
-        .flatMap(TimeLimit.Extension::chain)
-        .map(TimeLimit.Extension::by)
-        .flatMap(Collection::stream)
-        .toList();
   }
 }

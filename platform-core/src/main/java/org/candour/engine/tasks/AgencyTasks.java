@@ -7,8 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.Assessment;
@@ -83,10 +85,27 @@ record AgencyTasks(
   }
 
   private Task answerTo(ReturnProposal proposal, List<Task> answers) {
-    String subject = proposal.until().isPresent() ? "more time" : "a new contact";
+    boolean moreTime = proposal.until().isPresent();
+    String subject = moreTime ? "more time" : "a new contact";
     return awaitedByAgency(
+        moreTime ? grantorInBusinessUnit() : TaskOwner.BUSINESS_UNIT,
         "Answer the request from " + nameOf(proposal.of(), answers) + " for " + subject,
         dayOf(proposal.entry()));
+  }
+
+  /** The business unit answers, but the policy may let only one of its roles move the date. */
+  private TaskOwner grantorInBusinessUnit() {
+    Authority authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    return status.due().stream()
+        .flatMap(due -> status.extensionGrantors(due).stream())
+        .filter(
+            owner ->
+                owner instanceof Owner.HolderOf holder
+                    && authority.isBusinessUnit(new HoldsPost(holder.post())))
+        .findFirst()
+        .map(TaskOwner::of)
+        .orElse(TaskOwner.BUSINESS_UNIT);
   }
 
   /** A contact who has declared a conflict of interest can no longer open the case. */
@@ -103,7 +122,9 @@ record AgencyTasks(
                     .map(
                         declared ->
                             awaitedByAgency(
-                                NEW_CONTACT + nameOf(conflict.of(), answers), dayOf(declared))));
+                                TaskOwner.BUSINESS_UNIT,
+                                NEW_CONTACT + nameOf(conflict.of(), answers),
+                                dayOf(declared))));
   }
 
   /** Asks for a new contact when the named one leaves, because the request has no fallback. */
@@ -116,7 +137,10 @@ record AgencyTasks(
                 owner
                     .agency()
                     .flatMap(this::lastDayOfContact)
-                    .map(day -> awaitedByAgency(NEW_CONTACT + owner.name(), day))
+                    .map(
+                        day ->
+                            awaitedByAgency(
+                                TaskOwner.BUSINESS_UNIT, NEW_CONTACT + owner.name(), day))
                     .stream())
         .findFirst();
   }
@@ -163,13 +187,13 @@ record AgencyTasks(
   }
 
   /** It takes the place of a chase, because the agency is the one that is waiting. */
-  private Task awaitedByAgency(String name, LocalDate asked) {
+  private Task awaitedByAgency(TaskOwner owner, String name, LocalDate asked) {
     Task.Due target = new Task.Due(LondonTime.endOf(caseFile.calendar().after(asked, 1)), true, "");
     return new Task(
         review.review(),
         status.step().id(),
         Task.Kind.CHASE,
-        TaskOwner.BUSINESS_UNIT,
+        owner,
         name,
         new Task.Timing(asked, Optional.empty(), Optional.of(target)),
         Task.Rank.FIRST);

@@ -18,6 +18,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.validation.Authority;
@@ -136,15 +137,22 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
       return new ReviewRoles(caseFile, review).isReviewer(person, authority);
     }
     Optional<Owner> role =
-        review
-            .step(task.step())
-            .flatMap(step -> step.takenBy(assessment.facts()))
-            .filter(owner -> owner.code().equals(task.owner().code()));
+        review.step(task.step()).stream()
+            .flatMap(step -> rolesFor(task, step))
+            .filter(owner -> owner.code().equals(task.owner().code()))
+            .findFirst();
     Optional<Framework> version = caseFile.frameworks().version(review.version());
     return role.isPresent()
         && version.isPresent()
         && role.get()
             .isHeldBy(person, authority.day(), authority.seats(version.get(), assessment.facts()))
         && new ReviewRoles(caseFile, review).admits(role.get(), person, authority);
+  }
+
+  /** A request for more time belongs to the role that may grant it, not to the step's owner. */
+  private Stream<Owner> rolesFor(Task task, StepStatus step) {
+    return task.kind() == Task.Kind.CHASE
+        ? step.due().stream().flatMap(due -> step.extensionGrantors(due).stream())
+        : step.takenBy(assessment.facts()).stream();
   }
 }

@@ -16,6 +16,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -89,6 +90,13 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             check: { duty: Records checked, who: every agency, answers: { known: Known, unknown: Not known }, involves: known, asks: { found: { name: What was found, takes: text } }, rule: NS-G-01 }
+        timeline:
+          name: Timeline
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            returns: { duty: Returns sent, who: each involved agency, asks: { known: { name: What is known, takes: text } }, rule: NS-G-01, set by case: The director sets the date., day set by: director }
         outcome:
           name: Outcome
           concept: rapid review
@@ -172,8 +180,12 @@ class CaseTasksTest {
   }
 
   private static CaseDriver unseated() {
+    return unseated(FRAMEWORK);
+  }
+
+  private static CaseDriver unseated(String framework) {
     FrameworkReadResult result =
-        new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
+        new FrameworkReader().read(framework.getBytes(StandardCharsets.UTF_8));
     assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
     return CaseDriver.of(result.framework().orElseThrow()).post("manager", "director", "chair");
   }
@@ -509,5 +521,38 @@ class CaseTasksTest {
           .as(answer)
           .isEqualTo(answer.equals("known"));
     }
+  }
+
+  @Test
+  void a_request_for_more_time_goes_to_the_role_that_may_move_the_date() {
+    c =
+        unseated(
+                FRAMEWORK.replace(
+                    "Director, agency: council", "Director, agency: council, is: business-unit"))
+            .seat("member", "force", "panel", "police")
+            .by("manager")
+            .refers("timeline", "council", Map.of(), Map.of());
+    c.does(c.agencies("force"));
+    c.by("director")
+        .does(
+            new AgencyEvent.AgenciesAsked(
+                CaseDriver.REVIEW,
+                "returns",
+                Set.of("force"),
+                Optional.of(LocalDate.parse("2026-03-09")),
+                false,
+                Map.of()));
+    c.by("member")
+        .does(
+            new ReturnEvent.MoreTimeAsked(
+                CaseDriver.REVIEW,
+                "returns",
+                "force",
+                LocalDate.parse("2026-03-16"),
+                Map.of(ReturnEvent.REASON, CaseDriver.text("The officer is away."))));
+
+    String task = "Answer the request from Northshire Constabulary for more time";
+    assertThat(names("director")).contains(task);
+    assertThat(names("manager")).doesNotContain(task);
   }
 }
