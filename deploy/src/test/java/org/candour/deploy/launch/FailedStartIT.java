@@ -94,9 +94,6 @@ class FailedStartIT {
   private Path distWithoutPages() throws IOException {
     Path broken = distWithoutLibraries();
     Path shipped = dist().resolve("lib");
-    for (String server : List.of("payara-micro-6.jar", "payara-micro-7.jar")) {
-      Files.createSymbolicLink(broken.resolve("lib").resolve(server), shipped.resolve(server));
-    }
     Files.createSymbolicLink(
         broken.resolve("lib/candour/WEB-INF/classes"), shipped.resolve("candour/WEB-INF/classes"));
     Files.createSymbolicLink(broken.resolve("lib/third-party"), shipped.resolve("third-party"));
@@ -117,7 +114,9 @@ class FailedStartIT {
     Path broken = folder.resolve("dist");
     Files.createDirectories(broken.resolve("lib/candour/WEB-INF/lib"));
     Files.copy(dist().resolve("candour.jar"), broken.resolve("candour.jar"));
-    Files.createSymbolicLink(broken.resolve("mariadb"), dist().resolve("mariadb"));
+    for (String part : List.of("mariadb", "lib/payara-micro-6.jar", "lib/payara-micro-7.jar")) {
+      Files.createSymbolicLink(broken.resolve(part), dist().resolve(part));
+    }
     return broken;
   }
 }
