@@ -52,6 +52,10 @@ record CrawlResponse(int status, String head, String body) {
   /** The sample seed, which the form generates afresh each time. */
   private static final Pattern SEED = Pattern.compile("(id=\"seed\"[^>]{0,99}value=\")\\d{8}");
 
+  /** The random half of a draft's id, which tells one browser window from another. */
+  private static final Pattern WINDOW =
+      Pattern.compile("(name=\"draft-state\" value=\"d-[0-9a-f]{12})[0-9a-f]{12}");
+
   /** The hash of a dry-run policy text, which differs for each word inserted into it. */
   private static final Pattern TRIED =
       Pattern.compile("(\\{\"state\":\"[a-z]{1,9}\",\"sha256\":\")[0-9a-f]{64}");
@@ -81,7 +85,8 @@ record CrawlResponse(int status, String head, String body) {
   }
 
   private static String normalised(String text) {
-    String decoded = FORM_QUERY.matcher(text).replaceAll(CrawlResponse::decodedQuery);
+    String anyWindow = WINDOW.matcher(text).replaceAll("$1a window");
+    String decoded = FORM_QUERY.matcher(anyWindow).replaceAll(CrawlResponse::decodedQuery);
     String named = MOMENT.matcher(KEY.matcher(decoded).replaceAll("a key")).replaceAll("a moment");
     String unended = ENDS.matcher(named).replaceAll("the end of the session");
     String unnamed = REFERENCE.matcher(unended).replaceAll("a reference");

@@ -934,7 +934,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             + "', 'restUnavailable': true}");
     all.put("subject", subject);
     all.put("/audit:reference", last(audit));
-    all.put("getAudit:reference", last(audit));
+    List.of("getAudit", "saveAuditReportSection", "sendAuditReport")
+        .forEach(operation -> all.put(operation + ":reference", last(audit)));
   }
 
   /**
