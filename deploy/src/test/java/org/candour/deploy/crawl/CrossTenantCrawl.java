@@ -200,12 +200,14 @@ final class CrossTenantCrawl {
   /**
    * Checks that both requests get the same response. Access is logged once a minute, so a minute
    * boundary between the two changes the access log; read-only requests are therefore retried once.
-   * So is the sandbox form, because only the first request finds a sandbox to close.
+   * So are the forms that close a sandbox or a return, because only the first request finds it
+   * open.
    */
   private void expectSameResponse(CrawlUser user, Pair pair) {
     String against = diff(user, pair);
     CrawlRequest sent = pair.foreignRequest();
-    if (!against.isEmpty() && (sent.method().equals("GET") || sent.path().endsWith("/sandbox"))) {
+    boolean closes = sent.path().matches(".*/(sandbox|returns/.*/change)");
+    if (!against.isEmpty() && (sent.method().equals("GET") || closes)) {
       against = diff(user, pair);
     }
     if (!against.isEmpty()) {
