@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.candour.deploy.check.CheckResult;
 import org.candour.deploy.database.DatabaseLogin;
@@ -36,6 +38,14 @@ final class ApplicationBridge {
   @FunctionalInterface
   interface Task<T> {
     T run(ApplicationTools tools) throws StartupException, IOException;
+  }
+
+  // Held in a field so that garbage collection does not reset its level.
+  private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");
+
+  static {
+    // Its progress messages would mix with a command's output. Failures are still logged.
+    FLYWAY_LOG.setLevel(Level.WARNING);
   }
 
   private ApplicationBridge() {}

@@ -131,7 +131,6 @@ final class BackupCommand {
 
   private int restore(CommandDatabase database, Set<String> options)
       throws StartupException, ApplicationToolException, IOException {
-    SchemaMigrationLauncher.silenceProgress();
     int exitCode =
         database.write(
             (owner, home) -> {

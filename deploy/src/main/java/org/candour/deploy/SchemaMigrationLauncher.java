@@ -2,27 +2,13 @@ package org.candour.deploy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.StartupException;
 
 /** Migrates the schema and updates grants before the server starts. */
 final class SchemaMigrationLauncher {
-  // Held in a field so that garbage collection does not reset its level.
-  private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");
-
-  static {
-    silenceProgress();
-  }
-
   private SchemaMigrationLauncher() {}
-
-  /** Silences Flyway's progress messages. Failures are still logged. */
-  static void silenceProgress() {
-    FLYWAY_LOG.setLevel(Level.WARNING);
-  }
 
   /**
    * Backs up an earlier release's data, migrates as the schema owner, grants privileges to the
