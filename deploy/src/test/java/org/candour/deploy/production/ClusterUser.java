@@ -116,7 +116,8 @@ final class ClusterUser {
                   .headers()
                   .firstValue("Location")
                   .orElse("");
-          if (!next.contains("/history")) {
+          // The previous release returns to another page, but with the same message.
+          if (!next.contains("done=noted")) {
             throw new IOException("after a note comes " + next);
           }
           acknowledged.note(id, reference);
