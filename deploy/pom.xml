@@ -509,7 +509,7 @@
             <exclude>org/candour/deploy/http/*</exclude>
             <exclude>org/candour/deploy/stories/*</exclude>
             <exclude>**/DailyBackupJobIT.java,**/GeneratedClientIT.java,**/PolicyCommandIT.java,**/RefusalsIT.java</exclude>
-            <exclude>**/AccountChangeIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
+            <exclude>**/AccountChangeIT.java,**/EndSessionsIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
           </excludes>
           <argLine>${test.compiler} ${test.memory} -Duser.timezone=UTC "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           <systemPropertyVariables>

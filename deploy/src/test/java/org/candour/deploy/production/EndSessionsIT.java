@@ -27,7 +27,7 @@ class EndSessionsIT {
 
   private final ProductionLikeService service;
   private final ServedOpenApiSchemas schemas;
-  private final String person = "member-" + UUID.randomUUID();
+  private final String person = "invited-" + UUID.randomUUID();
 
   EndSessionsIT(ProductionLikeService service) {
     this.service = service;
