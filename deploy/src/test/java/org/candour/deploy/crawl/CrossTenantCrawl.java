@@ -200,14 +200,12 @@ final class CrossTenantCrawl {
   /**
    * Checks that both requests get the same response. Access is logged once a minute, so a minute
    * boundary between the two changes the access log; read-only requests are therefore retried once.
-   * So are the forms that close a sandbox or a return, because only the first request finds it
-   * open.
+   * So is the sandbox form, because only the first request finds a sandbox to close.
    */
   private void expectSameResponse(CrawlUser user, Pair pair) {
     String against = diff(user, pair);
     CrawlRequest sent = pair.foreignRequest();
-    boolean closes = sent.path().matches(".*/(sandbox|returns/.*/change)");
-    if (!against.isEmpty() && (sent.method().equals("GET") || closes)) {
+    if (!against.isEmpty() && (sent.method().equals("GET") || sent.path().endsWith("/sandbox"))) {
       against = diff(user, pair);
     }
     if (!against.isEmpty()) {
@@ -253,9 +251,13 @@ final class CrossTenantCrawl {
     }
   }
 
-  /** Two bundles differ by the time they were made; the search takes the same names. */
+  /**
+   * Two bundles differ by the time they were made; the search takes the same names. The form that
+   * closes a return ignores its person, and succeeds only the first time.
+   */
   private static boolean isTried(CrawlEndpoint asked, String name) {
-    return !(name.equals("names") && asked.template().endsWith("bundle"));
+    return !(name.equals("names") && asked.template().endsWith("bundle"))
+        && !(name.equals("person") && asked.template().matches("/p/.*/returns/.*/change"));
   }
 
   private Set<String> names() {
