@@ -149,7 +149,7 @@ class AuditTrailBenchmark {
   }
 
   private static String setting(String name) {
-    return System.getProperty("candour." + name);
+    return BenchmarkDatabase.setting("candour." + name);
   }
 
   @FunctionalInterface

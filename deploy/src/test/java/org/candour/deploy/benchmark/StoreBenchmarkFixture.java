@@ -85,7 +85,7 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
   }
 
   private static String setting(String name) {
-    return System.getProperty("candour.jdbc." + name);
+    return BenchmarkDatabase.setting("candour.jdbc." + name);
   }
 
   private void copyPartnerships() throws SQLException {
