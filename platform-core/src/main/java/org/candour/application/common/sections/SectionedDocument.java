@@ -21,7 +21,7 @@ public record SectionedDocument(String title, List<String> introduction, List<Se
 
   public static final String SENSITIVE = "OFFICIAL-SENSITIVE";
 
-  /** Stands in a draft for a section that is required and still empty. */
+  /** The placeholder that a draft prints for a required section that is still empty. */
   public static final String UNWRITTEN = "[The text of this section has not been written.]";
 
   public SectionedDocument {

@@ -50,7 +50,7 @@ public record ReviewLog(
   /**
    * One review, with the answers of those who endorse its decision.
    *
-   * @param fullReview where it stands as a full review, or that it is not one
+   * @param fullReview its status as a full review, or "No" if it is not one
    * @param openable whether the reader may open its page
    */
   public record Entry(
