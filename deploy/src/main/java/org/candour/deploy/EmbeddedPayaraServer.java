@@ -48,6 +48,8 @@ final class EmbeddedPayaraServer implements AutoCloseable {
     Path unpacked = folder.resolve(ServerEdition.ofThisJava().runtimeDirectory());
     // otherwise every request with a token scans all archives for a JSON provider
     System.setProperty("jakarta.json.provider", "org.eclipse.parsson.JsonProviderImpl");
+    // Started in parallel, the server's own services can deadlock on HK2's service locator.
+    System.setProperty("org.glassfish.startupThreadPolicy", "USE_NO_THREADS");
     try {
       // A file left by a killed server would make it deploy the previous application first.
       Files.deleteIfExists(unpacked.resolve("config/domain.xml"));

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -197,6 +198,15 @@ public final class RunningService implements AutoCloseable {
   }
 
   private URI awaitReady() {
+    // Ending a service that hangs closes its output, which fails the test.
+    CompletableFuture<Void> timeout =
+        CompletableFuture.runAsync(
+            () -> {
+              said.add("It did not start in 10 minutes.");
+              process.descendants().forEach(ProcessHandle::destroy);
+              process.toHandle().destroyForcibly();
+            },
+            CompletableFuture.delayedExecutor(10, TimeUnit.MINUTES));
     try {
       BufferedReader reader = process.inputReader();
       URI ready = null;
@@ -212,6 +222,8 @@ public final class RunningService implements AutoCloseable {
     } catch (IOException e) {
       process.destroy();
       throw new UncheckedIOException(e);
+    } finally {
+      timeout.cancel(false);
     }
     throw new IllegalStateException(String.join("\n", List.copyOf(said)));
   }
