@@ -134,6 +134,14 @@ public final class CaseJournalIndex {
     return factSequences.getOrDefault(fact, 0L);
   }
 
+  /** Returns the first entry after this one that gave a fact its present value. */
+  Optional<KnownEntry> firstToSet(String fact, long after) {
+    return factsByEntry.tailMap(after, false).entrySet().stream()
+        .filter(entry -> new Facts(entry.getValue()).of(fact).equals(asFacts.of(fact)))
+        .findFirst()
+        .flatMap(entry -> journal.find(entry.getKey()));
+  }
+
   public Optional<String> reference() {
     return reference;
   }

@@ -109,15 +109,20 @@ public final class StepReader {
   /** Reopens a notice for a subject whom it did not cover. No other step waits for that. */
   private StepStatus forEachSubject(StepStatus status) {
     Step step = status.step();
-    if (status.state() == State.NOT_ASKED || !index.facts().hasSeveralSubjects()) {
+    if (status.state() == State.NOT_ASKED || !subjects.distinguishes(step)) {
       return status;
     }
     boolean again =
         status.state() == State.MET
             && subjects.isOwedAgain(step)
             && closed.map(ending -> ending.stillAllows(step)).orElse(true);
+    List<String> about = subjects.about(step);
+    List<StepDeadline> firstDue =
+        status.state() == State.MET && !about.isEmpty()
+            ? deadlines.of(subjects.firstDone(step).map(status::metAt).orElse(status))
+            : List.of();
     return (again ? StepStatus.withoutDetails(step, State.OPEN, List.of()) : status)
-        .about(subjects.about(step));
+        .about(about, firstDue);
   }
 
   /** A step about several people is due by the dates of the one for whom it is most urgent. */
@@ -125,9 +130,8 @@ public final class StepReader {
     if (status.subjects().isEmpty()) {
       return deadlines.of(status);
     }
-    Map<String, Facts> people = index.facts().bySubject();
     return status.subjects().stream()
-        .map(subject -> deadlinesFor.apply(people.getOrDefault(subject, index.facts())).of(status))
+        .map(subject -> deadlinesFor.apply(subjects.datesOf(subject, status)).of(status))
         .min(
             Comparator.comparing(
                 due ->

@@ -37,19 +37,24 @@ public record StepStatus(
    * A step's deadlines and its latest planned date.
    *
    * @param subjects the member ids of those whom it is about, if it depends on the facts of a
-   *     person and the case has several subjects
+   *     person and the case has several subjects, or it is the notice of a later death
+   * @param firstDue for a step that can be owed again, its deadlines when it was first done
    */
   public record Schedule(
-      List<StepDeadline> due, Optional<EventTime> planned, List<String> subjects) {
+      List<StepDeadline> due,
+      Optional<EventTime> planned,
+      List<String> subjects,
+      List<StepDeadline> firstDue) {
     static final Schedule NONE = new Schedule(List.of(), Optional.empty());
 
     public Schedule {
       due = List.copyOf(due);
       subjects = List.copyOf(subjects);
+      firstDue = List.copyOf(firstDue);
     }
 
     public Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
-      this(due, planned, List.of());
+      this(due, planned, List.of(), List.of());
     }
   }
 
@@ -127,8 +132,13 @@ public record StepStatus(
     return schedule.subjects();
   }
 
-  StepStatus about(List<String> subjects) {
-    return with(new Schedule(due(), planned(), subjects));
+  /** Returns its deadlines, ignoring any second notice. */
+  public List<StepDeadline> firstDue() {
+    return schedule.firstDue().isEmpty() ? due() : schedule.firstDue();
+  }
+
+  StepStatus about(List<String> subjects, List<StepDeadline> firstDue) {
+    return with(new Schedule(due(), planned(), subjects, firstDue));
   }
 
   public Optional<EventTime> planned() {
@@ -317,7 +327,7 @@ public record StepStatus(
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
-    return with(new Schedule(stepDeadlines, planned(), subjects()));
+    return with(new Schedule(stepDeadlines, planned(), subjects(), schedule.firstDue()));
   }
 
   StepStatus metAt(EventTime when) {
@@ -326,7 +336,7 @@ public record StepStatus(
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
-    return with(new Schedule(due(), day, subjects()));
+    return with(new Schedule(due(), day, subjects(), schedule.firstDue()));
   }
 
   StepStatus withState(State other) {

@@ -2,28 +2,105 @@ package org.candour.engine.assessment;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Works out whom a conditional duty is about in a case with several subjects. A notice covers those
- * who met its condition when it was recorded, so it is owed again for anyone who meets it later.
+ * Works out whom a conditional duty is about. A notice covers those who met its condition when it
+ * was recorded, so it is owed again for anyone who meets it later, or who then dies.
  */
 record SubjectDuties(
     CaseJournalIndex index,
     ReviewJournalIndex review,
     BiFunction<Criterion, Facts, Finding> evaluator) {
+  /** Whether it matters whom a step is about. With one subject, only a later death makes it so. */
+  boolean distinguishes(Step step) {
+    return index.facts().hasSeveralSubjects() || firstSubjectsLaterDeath(step).isPresent();
+  }
+
+  /** Returns when a step was first done, which a second notice does not change. */
+  Optional<EventTime> firstDone(Step step) {
+    if (step instanceof Step.Obligation duty && duty.doneOn().isPresent()) {
+      return index.facts().of(duty.doneOn().get()).moment();
+    }
+    return records(step).stream()
+        .findFirst()
+        .flatMap(index.journal()::find)
+        .map(KnownEntry::happened);
+  }
+
+  /**
+   * Returns the facts from which a step's deadlines count for one subject. The first subject's
+   * dates also time the review, so they stay as they were after a later death. Its notice counts
+   * instead from when the death was recorded.
+   */
+  Facts datesOf(String subject, StepStatus status) {
+    Step step = status.step();
+    Facts own = index.facts().bySubject().getOrDefault(subject, index.facts());
+    Optional<KnownEntry> death =
+        subject.equals(Family.SUBJECT) ? firstSubjectsLaterDeath(step) : Optional.empty();
+    if (death.isEmpty()
+        || status.sequence().filter(done -> done < death.get().sequence()).isPresent()) {
+      return own;
+    }
+    Facts then = index.factsAt(firstNotice(step).orElseThrow());
+    Map<String, Value> dates = new HashMap<>();
+    for (TimeLimit limit : step.limits()) {
+      for (DeadlineAnchor anchor : limit.shape().anchors()) {
+        if (anchor instanceof DeadlineAnchor.FactDate date
+            && own.of(date.fact()).equals(then.of(date.fact()))) {
+          dates.put(date.fact(), new Value.Moment(death.get().happened()));
+        }
+      }
+    }
+    return own.with(dates);
+  }
+
+  /** Returns the entry that recorded the death, if the notice was given while they were alive. */
+  private Optional<KnownEntry> firstSubjectsLaterDeath(Step step) {
+    if (!isGivenAtReferral(step) && !(isNotice(step) && dependsOnDeath(step))) {
+      return Optional.empty();
+    }
+    Facts now = index.facts();
+    return firstNotice(step)
+        .flatMap(
+            notice ->
+                now.values().keySet().stream()
+                    .filter(fact -> Family.indicatesDeath(fact, now.of(fact)))
+                    .filter(fact -> index.factsAt(notice).of(fact).equals(new Value.YesNo(false)))
+                    .flatMap(fact -> index.firstToSet(fact, notice).stream())
+                    .min(Comparator.comparing(KnownEntry::sequence)));
+  }
+
+  private Optional<Long> firstNotice(Step step) {
+    return isGivenAtReferral(step)
+        ? Optional.of(review.opening().sequence())
+        : records(step).stream().findFirst();
+  }
+
+  private static boolean dependsOnDeath(Step step) {
+    return step.guard().onlyWhen().stream()
+        .flatMap(Criterion::factIds)
+        .anyMatch(Family::asksAboutDeath);
+  }
+
   /** Returns the subjects for whom a step is outstanding or, if none, for whom it was last done. */
   List<String> about(Step step) {
     if (isGivenAtReferral(step)) {
@@ -101,12 +178,11 @@ record SubjectDuties(
     return died;
   }
 
-  private boolean isAboutPeople(Step step) {
-    return index.facts().hasSeveralSubjects()
-        && step.guard()
-            .onlyWhen()
-            .filter(condition -> !condition.factsRead().isEmpty())
-            .isPresent();
+  private static boolean isAboutPeople(Step step) {
+    return step.guard()
+        .onlyWhen()
+        .filter(condition -> !condition.factsRead().isEmpty())
+        .isPresent();
   }
 
   private boolean isNotice(Step step) {
@@ -130,7 +206,7 @@ record SubjectDuties(
     List<String> covered = new ArrayList<>(meeting(step, then));
     if (covered.isEmpty()) {
       covered.add(Family.SUBJECT);
-    } else if (step.guard().onlyWhen().orElseThrow().factIds().anyMatch(Family::asksAboutDeath)) {
+    } else if (dependsOnDeath(step)) {
       covered.removeIf(subject -> hasDied(subject, later) && !hasDied(subject, then));
     }
     return meeting(step, later).stream().filter(subject -> !covered.contains(subject)).toList();

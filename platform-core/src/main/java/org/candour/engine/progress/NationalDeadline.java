@@ -91,26 +91,9 @@ public record NationalDeadline(
         .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
         .filter(step -> notifies(step, name -> namesPanel(name) || step.step().rule().national()))
         .sorted(Comparator.comparing(step -> !notifies(step, NationalDeadline::namesPanel)))
-        .flatMap(
-            step ->
-                step.due().stream()
-                    .filter(due -> countsFromFact(step.step(), due))
-                    .map(
-                        due ->
-                            firstNotice(step, assessment)
-                                .or(() -> origin(due, review.opened().day()))))
+        .flatMap(step -> step.firstDue().stream().filter(due -> countsFromFact(step.step(), due)))
         .findFirst()
-        .flatMap(origin -> origin);
-  }
-
-  /** A notice that is owed again, for a later death, does not restart the count. */
-  private static Optional<Origin> firstNotice(StepStatus status, Assessment assessment) {
-    if (status.subjects().isEmpty() || !(status.step() instanceof Step.Obligation duty)) {
-      return Optional.empty();
-    }
-    return duty.doneOn()
-        .flatMap(fact -> assessment.facts().of(fact).moment())
-        .map(when -> new Origin(when.day(), Start.NOTIFICATION));
+        .flatMap(due -> origin(due, review.opened().day()));
   }
 
   private static Optional<Origin> origin(StepDeadline notification, LocalDate referred) {

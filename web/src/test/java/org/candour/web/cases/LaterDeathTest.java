@@ -1,0 +1,92 @@
+package org.candour.web.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.NationalDeadline;
+import org.candour.web.CasePageFixture;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@DisplayName("The death of a case's only subject, recorded on 16 March,")
+class LaterDeathTest {
+  private static final JournalEvent DEATH =
+      new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(true)));
+
+  enum Notice {
+    ON_THE_REFERRAL("kent", "review-1", "national-notification"),
+    A_CASE_DUTY("mk-together", ReviewType.OF_CASE, "serious-incident-notification");
+
+    private final String partnership;
+    private final String review;
+    private final String step;
+
+    Notice(String partnership, String review, String step) {
+      this.partnership = partnership;
+      this.review = review;
+      this.step = step;
+    }
+
+    JournalEvent given() {
+      return new ProgressEvent.StepDone(review, step, Optional.empty(), Optional.empty(), Map.of());
+    }
+
+    StepStatus in(CasePageFixture aCase) {
+      return aCase.view().assessment().review(review).orElseThrow().step(step).orElseThrow();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void is_notified_by_its_own_date_and_does_not_move_the_reports(Notice notice) {
+    CasePageFixture aCase = notified(notice, new Value.YesNo(false));
+    NationalDeadline report = reportDates(aCase);
+    assertThat(notice.in(aCase).state()).isEqualTo(StepStatus.State.MET);
+
+    aCase.with(DEATH);
+    assertThat(notice.in(aCase).state()).isEqualTo(StepStatus.State.OPEN);
+    assertThat(notice.in(aCase).due().get(0).day()).contains(LocalDate.of(2026, 3, 23));
+    assertThat(aCase.view().tasks()).anyMatch(shown -> shown.task().step().equals(notice.step));
+    assertThat(reportDates(aCase)).isEqualTo(report);
+
+    aCase.reported(notice.given());
+    assertThat(notice.in(aCase).due().get(0).state()).isEqualTo(StepDeadline.State.MET);
+    assertThat(reportDates(aCase)).isEqualTo(report);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void needs_no_second_notice_if_it_was_already_known(Notice notice) {
+    CasePageFixture aCase = notified(notice, new Value.YesNo(true)).with(DEATH);
+    assertThat(notice.in(aCase).state()).isEqualTo(StepStatus.State.MET);
+  }
+
+  private static CasePageFixture notified(Notice notice, Value died) {
+    Value aware = new Value.Moment(new OnDate(LocalDate.of(2026, 2, 12)));
+    CasePageFixture aCase =
+        CasePageFixture.all()
+            .filter(fixture -> fixture.framework.partnership().value().equals(notice.partnership))
+            .filter(fixture -> fixture.type.report().isPresent())
+            .findFirst()
+            .orElseThrow()
+            .referredWith(Map.of("died", died, "incident-on", aware, "council-aware", aware));
+    return notice == Notice.A_CASE_DUTY ? aCase.reported(notice.given()) : aCase;
+  }
+
+  private static NationalDeadline reportDates(CasePageFixture aCase) {
+    CaseView view = aCase.view();
+    return view.nationalDeadline(view.assessment().reviews().get(0)).orElseThrow();
+  }
+}
