@@ -175,6 +175,13 @@ public final class Northshire {
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
 
+  /** The first version, with the director in the business unit and alone able to give more time. */
+  public static Framework extendedByDirector() {
+    return tagged(
+        version(1, day("Thu 1 Jan 2026"), PathwayFixtures.extendedByDirector()),
+        Map.of("manager", "business-unit", "director", "business-unit"));
+  }
+
   /** The first version, with a case duty for the director to notify a death. */
   public static Framework notifyingDeaths() {
     StepGuard died = new StepGuard(Optional.of(DIED), List.of());

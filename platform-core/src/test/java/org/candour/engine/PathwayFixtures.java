@@ -184,12 +184,30 @@ public final class PathwayFixtures {
         .step();
   }
 
-  /** Day 1 is the day of receipt, as in a printed timetable. */
+  /** The rapid review, with more time for returns given only by the director. */
+  static ReviewType extendedByDirector() {
+    ReviewType plain = rapidReview(10);
+    Step returns =
+        returns(
+            10,
+            new TimeLimit.Extension(
+                rule("NS-H-04", "The director may give more time."), List.of(DIRECTOR)));
+    return with(
+        plain,
+        plain.steps().stream().map(step -> step.id().equals("returns") ? returns : step).toList());
+  }
+
   private static Step returns(int days, PathwayQuestion... questions) {
     TimeLimit.Extension chair =
         new TimeLimit.Extension(
             rule("NS-H-04", "The panel's chair may give more time."),
             List.of(new Owner.ChairOf("panel", "the chair of the Review Panel")));
+    return returns(days, chair, questions);
+  }
+
+  /** Day 1 is the day of receipt, as in a printed timetable. */
+  private static Step returns(
+      int days, TimeLimit.Extension extension, PathwayQuestion... questions) {
     Limit limit = new WorkingDays(days, CountingConvention.RECEIPT_IS_DAY_1);
     return duty(
             "returns",
@@ -197,7 +215,7 @@ public final class PathwayFixtures {
             "NS-K-04",
             new Owner.EachInvolvedAgency("each agency involved"),
             after("request"))
-        .by(extendable(within("NS-H-03", limit, REFERRAL), chair))
+        .by(extendable(within("NS-H-03", limit, REFERRAL), extension))
         .answering("return", "nothing-held", "not-involved")
         .asking(questions)
         .step();

@@ -84,7 +84,7 @@ record AgencyTasks(
         .min(Comparator.comparing(ReturnProposal::sequence));
   }
 
-  private Task answerTo(ReturnProposal proposal, List<Task> answers) {
+  Task answerTo(ReturnProposal proposal, List<Task> answers) {
     boolean moreTime = proposal.until().isPresent();
     String subject = moreTime ? "more time" : "a new contact";
     return awaitedByAgency(

@@ -16,6 +16,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -130,6 +131,14 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
             .review(task.review())
             .filter(review -> holdsRole(task, review, person, authority))
             .isPresent();
+  }
+
+  /** Returns whether an agency's proposal is this person's to answer, now or after earlier ones. */
+  public boolean isFor(ReturnProposal proposal, PersonId person) {
+    ReviewStatus review = proposal.of().review();
+    StepStatus step = review.step(proposal.of().duty().id()).orElseThrow();
+    return isFor(
+        new AgencyTasks(caseFile, assessment, review, step).answerTo(proposal, List.of()), person);
   }
 
   private boolean holdsRole(Task task, ReviewStatus review, PersonId person, Authority authority) {

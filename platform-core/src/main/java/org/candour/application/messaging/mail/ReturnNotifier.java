@@ -30,6 +30,7 @@ import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -96,17 +97,14 @@ public final class ReturnNotifier {
       CommandContext context, UpdatedCase update, JournalEntry entry) {
     JournalEvent event = entry.event();
     if (event instanceof ReturnEvent.MoreTimeAsked
-        || event instanceof ReturnEvent.ColleagueProposed
-        || event instanceof AccessEvent.ConflictDeclared) {
-      return authority(context).businessUnitMembers().stream()
-          .filter(
-              person ->
-                  !(event instanceof AccessEvent.ConflictDeclared declared)
-                      || conflictOf(
-                              declared,
-                              context.data().asCaseFile(update.caseId(), update.journal()),
-                              update.after())
-                          .isPresent());
+        || event instanceof ReturnEvent.ColleagueProposed) {
+      return answerers(context, update, entry);
+    }
+    if (event instanceof AccessEvent.ConflictDeclared declared) {
+      CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
+      return conflictOf(declared, caseFile, update.after()).isPresent()
+          ? authority(context).businessUnitMembers().stream()
+          : Stream.empty();
     }
     if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
       return Journal.of(update.journal()).find(answered.place()).stream()
@@ -121,6 +119,22 @@ public final class ReturnNotifier {
             || event instanceof FamilyEvent.FamilyMemberChanged
             || event instanceof FamilyEvent.SubjectRecorded;
     return changesFacts ? searchedWithWrongDetails(context, update, entry) : Stream.empty();
+  }
+
+  /** Those whose task a proposal is, or the whole business unit if none of them can open it. */
+  private static Stream<PersonId> answerers(
+      CommandContext context, UpdatedCase update, JournalEntry entry) {
+    CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
+    CaseTasks tasks = new CaseTasks(caseFile, update.after());
+    Function<PersonId, AccessDecision> access = Engine.accessChecker(caseFile, update.after());
+    List<PersonId> unit = List.copyOf(authority(context).businessUnitMembers());
+    List<PersonId> owners =
+        ReturnProposal.pendingIn(update.after(), caseFile.journal()).stream()
+            .filter(proposal -> proposal.sequence() == entry.sequence())
+            .flatMap(proposal -> unit.stream().filter(person -> tasks.isFor(proposal, person)))
+            .filter(person -> access.apply(person).open())
+            .toList();
+    return (owners.isEmpty() ? unit : owners).stream();
   }
 
   /**

@@ -27,18 +27,28 @@ import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.Northshire;
 import org.candour.persistence.TestStore;
 
 /** Test fixture: a partnership whose business manager, Ann, keeps a directory of schools. */
-record DirectoryFixture(TestStore db, Instant now) {
+record DirectoryFixture(TestStore db, Instant now, Framework framework) {
   static final CaseCommand RECORD_REQUEST =
       new ProgressCommand.DoStep(
           "review-1", "request", Optional.empty(), Optional.empty(), Map.of());
 
+  DirectoryFixture(TestStore db, Instant now) {
+    this(db, now, Northshire.FIRST);
+  }
+
   static DirectoryFixture on(TestStore db) {
-    DirectoryFixture fixture = new DirectoryFixture(db, TestStore.NOW);
+    return on(db, Northshire.FIRST);
+  }
+
+  static DirectoryFixture on(TestStore db, Framework framework) {
+    DirectoryFixture fixture = new DirectoryFixture(db, TestStore.NOW, framework);
     AppointmentCommand.Appoint manager =
         new AppointmentCommand.Appoint(
             new PersonId("ann"),
@@ -47,13 +57,13 @@ record DirectoryFixture(TestStore db, Instant now) {
             LondonTime.dayOf(TestStore.NOW),
             Optional.empty(),
             Map.of());
-    new InitialAppointmentService(db.store(), cache(), () -> TestStore.NOW)
+    new InitialAppointmentService(db.store(), fixture.cache(), () -> TestStore.NOW)
         .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", manager)));
     return fixture;
   }
 
-  private static ReferenceDataCache cache() {
-    return new ReferenceDataCache(new StubPolicyTextService());
+  private ReferenceDataCache cache() {
+    return new ReferenceDataCache(new StubPolicyTextService(framework));
   }
 
   Casework casework() {

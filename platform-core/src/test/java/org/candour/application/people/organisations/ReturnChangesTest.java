@@ -30,11 +30,13 @@ import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.Northshire;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.participants.AccessRecord;
@@ -55,7 +57,10 @@ class ReturnChangesTest {
   /** A case in which Jo's school has been asked for a return, and has been emailed. */
   private record Asked(DirectoryFixture unit, String reference, String school) {
     static Asked on(TestStore db) {
-      DirectoryFixture unit = DirectoryFixture.on(db);
+      return in(DirectoryFixture.on(db));
+    }
+
+    static Asked in(DirectoryFixture unit) {
       done(
           unit.casework()
               .people()
@@ -184,6 +189,40 @@ class ReturnChangesTest {
                 REVIEW, STEP, asked.school(), due.plusDays(9), "Still away.")));
     assertThat(asked.by("ann", asked.answer(true, ""))).isInstanceOf(Outcome.Refused.class);
     assertThat(asked.pending()).hasSize(1);
+  }
+
+  @Test
+  void more_time_is_asked_only_of_the_role_that_may_give_it_unless_that_is_vacant(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db, Northshire.extendedByDirector());
+    Asked asked = Asked.in(unit);
+    ReturnChangeCommand ask =
+        new ReturnChangeCommand.AskForMoreTime(
+            REVIEW,
+            STEP,
+            asked.school(),
+            asked.owed().dueDate().orElseThrow().plusDays(2),
+            "The teacher is away.");
+    done(asked.by("jo", ask));
+    asked.assertMailed("ann@council.example", "Action needed: Answer a request for more time");
+    done(asked.by("ann", asked.answer(false, "No one can agree it yet.")));
+
+    PersonId dee = new PersonId("dee");
+    var people = unit.casework().people();
+    done(
+        people.execute(
+            unit.user("ann"),
+            new PersonCommand.NamePerson(dee, "Dee Ward", Optional.of("dee@council.example")),
+            CommandOptions.now()));
+    done(
+        people.execute(
+            unit.user("ann"),
+            new AppointmentCommand.Appoint(
+                dee, "council", new HoldsPost("director"), TODAY, Optional.empty(), Map.of()),
+            CommandOptions.now()));
+    unit.mails();
+
+    done(asked.by("jo", ask));
+    asked.assertMailed("dee@council.example", "Action needed: Answer a request for more time");
   }
 
   @Test
