@@ -95,6 +95,8 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
+    <!-- version 3 needs Jackson 3 -->
+    <json-schema.version>2.0.8</json-schema.version>
     <verapdf.version>1.30.2</verapdf.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <arquillian.version>1.10.2.Final</arquillian.version>

@@ -15,7 +15,6 @@
 
   <properties>
     <swagger-parser.version>2.1.48</swagger-parser.version>
-    <json-schema.version>1.5.9</json-schema.version>
   </properties>
 
   <dependencies>

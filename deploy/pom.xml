@@ -18,7 +18,6 @@
     <!-- Candour refuses a data directory inside the temporary directory, where the checkout may be -->
     <test.tmpdir>${project.build.directory}/tmp</test.tmpdir>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
-    <json-schema.version>1.5.9</json-schema.version>
     <openapi-generator.version>7.25.0</openapi-generator.version>
     <prometheus.version>1.10.0</prometheus.version>
     <prometheus-scraper.version>0.23.0.Final</prometheus-scraper.version>

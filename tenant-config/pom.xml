@@ -14,7 +14,6 @@
   <name>Candour: framework parsing and validation</name>
 
   <properties>
-    <json-schema.version>1.5.9</json-schema.version>
     <!-- longest test classes first, so that the forks finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>

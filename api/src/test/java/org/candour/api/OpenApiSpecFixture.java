@@ -2,10 +2,9 @@ package org.candour.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,9 +32,9 @@ public final class OpenApiSpecFixture {
             .put("$schema", "https://json-schema.org/draft/2020-12/schema")
             .put("$ref", "#/components/schemas/" + schema)
             .set("components", DOCUMENT.path("components"));
-    JsonSchema judge =
-        JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(root);
-    return judge.validate(json).stream().map(ValidationMessage::getMessage).sorted().toList();
+    Schema judge =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(root);
+    return judge.validate(json).stream().map(Object::toString).sorted().toList();
   }
 
   /** Loads a specification from the class path. */

@@ -7,10 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +48,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FrameworkJsonSchemaTest {
   private static final int MORE = Integer.getInteger("candour.bent", 1);
 
-  private static final JsonSchema VALIDATOR =
-      JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+  private static final Schema VALIDATOR =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
           .getSchema(new String(FrameworkJsonSchema.text(), StandardCharsets.UTF_8));
   private static final Map<String, Set<String>> REQUESTED_KEYS = requestedKeys();
 
@@ -203,7 +202,7 @@ class FrameworkJsonSchemaTest {
   }
 
   private static List<String> messages(JsonNode json) {
-    return VALIDATOR.validate(json).stream().map(ValidationMessage::toString).limit(5).toList();
+    return VALIDATOR.validate(json).stream().map(Object::toString).limit(5).toList();
   }
 
   private static List<String> describe(List<FrameworkError> errors) {

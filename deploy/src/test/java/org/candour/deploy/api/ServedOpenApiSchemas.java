@@ -2,10 +2,9 @@ package org.candour.deploy.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +17,7 @@ public final class ServedOpenApiSchemas {
   private static final Map<String, ServedOpenApiSchemas> PARSED = new ConcurrentHashMap<>();
 
   private final JsonNode components;
-  private final Map<String, JsonSchema> compiled = new ConcurrentHashMap<>();
+  private final Map<String, Schema> compiled = new ConcurrentHashMap<>();
 
   public ServedOpenApiSchemas(String description) {
     Object document = new Load(LoadSettings.builder().build()).loadFromString(description);
@@ -33,17 +32,17 @@ public final class ServedOpenApiSchemas {
   /** Validates a response against the named schema and returns the errors. */
   List<String> validate(String schema, JsonNode answer) {
     return compiled.computeIfAbsent(schema, this::compile).validate(answer).stream()
-        .map(ValidationMessage::getMessage)
+        .map(Object::toString)
         .sorted()
         .toList();
   }
 
-  private JsonSchema compile(String schema) {
+  private Schema compile(String schema) {
     JsonNode root =
         JSON.createObjectNode()
             .put("$schema", "https://json-schema.org/draft/2020-12/schema")
             .put("$ref", "#/components/schemas/" + schema)
             .set("components", components);
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(root);
+    return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(root);
   }
 }
