@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.production.KeycloakBackedService.ANN;
 import static org.candour.deploy.production.KeycloakBackedService.BOB;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
 import jakarta.mail.internet.MimeMessage;
@@ -68,10 +69,12 @@ class RealPartsIT {
         .isNotEqualTo(0);
 
     RealPartsUser ann = signIn("ann@example.org");
-    inviteBobByEmail(ann);
+    RealPartsUser bob = inviteBobByEmail(ann);
     String aCase = ann.refers(CHILD);
     attachFiles(ann, aCase);
     ann.recordsDecision(aCase, ANN, BOB);
+    ann.signsOutEverywhere(BOB);
+    bob.mustGiveCredentialsAgain();
     Map<String, byte[]> exported = ann.exports(aCase);
     Map<String, byte[]> objects = store.objects(FIRST_BUCKET);
     assertThat(new String(exported.get("journal.jsonl"), UTF_8).lines()).hasSizeGreaterThan(5);
@@ -79,6 +82,7 @@ class RealPartsIT {
     Path backup = backUp();
     checkEveryPart();
     service.stop();
+    assertSecurityEventsWereLogged(service);
     assertProxyExplainsTheOutage(ann.page(), aCase);
 
     restoreOnEmptyStorage(backup);
@@ -138,12 +142,26 @@ class RealPartsIT {
     return RealPartsUser.signIn(chromium, proxy.serviceUrl(), address);
   }
 
-  private void inviteBobByEmail(RealPartsUser ann) {
+  private RealPartsUser inviteBobByEmail(RealPartsUser ann) {
     ann.invitesToPanel("Bob Dean", "bob@example.org");
     MimeMessage email = mail.awaitEmailTo("bob@example.org");
     String link = KeycloakBackedService.linkIn(KeycloakBackedService.plainText(email));
     assertThat(link).startsWith(proxy.serviceUrl() + "/");
-    signIn("bob@example.org").acceptsInvitation("Bob Dean", link);
+    RealPartsUser bob = signIn("bob@example.org");
+    bob.acceptsInvitation("Bob Dean", link);
+    return bob;
+  }
+
+  private static void assertSecurityEventsWereLogged(Server service) throws IOException {
+    String log = Files.readString(service.log());
+    ObjectMapper json = new ObjectMapper();
+    List<String> events = new ArrayList<>();
+    for (String record : log.lines().filter(line -> line.startsWith("{")).toList()) {
+      events.add(json.readTree(record).path("event").asText());
+    }
+    assertThat(events)
+        .contains("sign-in", "role-changed", "upload-infected", "sessions-ended", "data-exported");
+    assertThat(log).doesNotContain(CHILD, "Bob Dean", "bob@example.org", "Infected.txt");
   }
 
   private void attachFiles(RealPartsUser ann, String aCase) throws Exception {

@@ -38,9 +38,7 @@ record RealPartsUser(BrowserUser user) {
     Page page = context.newPage();
     page.navigate("/sign-in/go");
     page.locator("#username").fill(address);
-    submit(page, "password", AbstractKeycloakTest.PASSWORD);
-    page.locator("#otp").waitFor();
-    submit(page, "otp", AuthenticatorApp.OF_TEST_USERS.code());
+    enterCredentials(page);
     page.waitForURL(url -> url.startsWith(service + "/") && !url.contains("/sign-in"));
     return new RealPartsUser(new BrowserUser(page, PARTNERSHIP));
   }
@@ -63,6 +61,27 @@ record RealPartsUser(BrowserUser user) {
     page().navigate(link);
     user.press("I am " + name);
     user.assertShows("Your account is ready");
+  }
+
+  void signsOutEverywhere(String person) {
+    user.open("/people/sessions?who=" + person);
+    user.press("Sign them out");
+    user.assertShows("They have been signed out everywhere");
+  }
+
+  /** Their session at Keycloak is still open, but does not let them back in. */
+  void mustGiveCredentialsAgain() {
+    page().navigate("/sign-in/go");
+    user.assertShows("signed you out of Candour");
+    AbstractKeycloakTest.press(page(), "Sign in again");
+    enterCredentials(page());
+    page().waitForURL("**/work");
+  }
+
+  private static void enterCredentials(Page page) {
+    submit(page, "password", AbstractKeycloakTest.PASSWORD);
+    page.locator("#otp").waitFor();
+    submit(page, "otp", AuthenticatorApp.OF_TEST_USERS.code());
   }
 
   /** Returns the URL of the new case. */
