@@ -3,7 +3,6 @@ package org.candour.persistence;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,16 +32,9 @@ public final class AuditTrailCheckCommand {
    * Verifies a comma-separated list of partnerships, or all if it is empty, and prints the results.
    *
    * @param heads the directory holding the external copy of the signed tree heads
-   * @return {@link Verify#HOLDS}, {@link Verify#FAULT} or {@link Verify#UNCHECKED}, as a string
+   * @param bucket where their files are, if not in the database
+   * @return {@link Verify#HOLDS}, {@link Verify#FAULT} or {@link Verify#UNCHECKED}
    */
-  public static String run(
-      String url, String user, String password, String partnerships, String heads) {
-    TreeHeadDirectory directory = new TreeHeadDirectory(Path.of(heads));
-    return Integer.toString(
-        run(url, user, password, partnerships, directory, Optional.empty(), System.out));
-  }
-
-  /** Verifies the partnerships together with their files in the bucket. */
   public static int run(
       String url,
       String user,

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
@@ -20,6 +21,7 @@ import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
+import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.proof.TreeHeadDirectory;
@@ -105,5 +107,18 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
     store.close();
     database.close();
     home.close();
+  }
+
+  /** Runs the verify command against these tree heads, and returns its exit code. */
+  public int verify(String partnerships, Path heads) {
+    DatabaseLogin runtime = database.runtime();
+    return AuditTrailCheckCommand.run(
+        runtime.url(),
+        runtime.user(),
+        runtime.password(),
+        partnerships,
+        new TreeHeadDirectory(heads),
+        Optional.empty(),
+        System.out);
   }
 }

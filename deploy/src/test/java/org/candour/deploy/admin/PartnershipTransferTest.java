@@ -41,7 +41,6 @@ import org.candour.deploy.database.DatabaseLogin;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.backup.PartnershipExport;
 import org.candour.persistence.backup.PartnershipImport;
 import org.candour.persistence.backup.ServiceStorage;
@@ -211,11 +210,7 @@ class PartnershipTransferTest {
     assertEquals(
         from.at(NOW).lists().work(UNIT, false, 1).due(),
         to.at(NOW).lists().work(UNIT, false, 1).due());
-    DatabaseLogin runtime = to.database().runtime();
-    assertEquals(
-        "0",
-        AuditTrailCheckCommand.run(
-            runtime.url(), runtime.user(), runtime.password(), "kent", to.heads().toString()));
+    assertEquals(0, to.verify("kent", to.heads()));
     assertEquals(
         Files.readString(from.headsFolder().heads("kent")),
         Files.readString(to.headsFolder().heads("kent")));

@@ -61,7 +61,6 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.StartupCheck;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
@@ -338,11 +337,7 @@ class RestoredDatabaseTest {
   }
 
   private static String verified(Path heads) throws Exception {
-    DatabaseLogin runtime = to.database().runtime();
-    return outputOf(
-        () ->
-            AuditTrailCheckCommand.run(
-                runtime.url(), runtime.user(), runtime.password(), "kent", heads.toString()));
+    return outputOf(() -> Integer.toString(to.verify("kent", heads)));
   }
 
   private static void migrate() {

@@ -90,8 +90,8 @@ class AuditTrailTest {
         .forEach(
             partnership ->
                 assertEquals(Optional.empty(), heads.signIfChanged(partnership).refused()));
-    assertEquals("0", ground.verified(""));
-    assertEquals("2", ground.verified("no-such-partnership"));
+    assertEquals(0, ground.verified(""));
+    assertEquals(2, ground.verified("no-such-partnership"));
   }
 
   @Test
@@ -124,7 +124,7 @@ class AuditTrailTest {
             return id;
           });
       assertEquals(2, heads.signIfChanged(partnership).signed().orElseThrow().head().counter());
-      assertEquals("0", ground.verified(partnership.value()));
+      assertEquals(0, ground.verified(partnership.value()));
     }
   }
 

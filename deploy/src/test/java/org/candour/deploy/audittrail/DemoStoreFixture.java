@@ -31,7 +31,6 @@ import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
-import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.Schema;
 import org.candour.proof.ExportVerifier;
@@ -97,14 +96,8 @@ record DemoStoreFixture(
                     .map(row -> new TenantUser(partnership, row.person())));
   }
 
-  String verified(String partnerships) {
-    DatabaseLogin runtime = installation.database().runtime();
-    return AuditTrailCheckCommand.run(
-        runtime.url(),
-        runtime.user(),
-        runtime.password(),
-        partnerships,
-        installation.heads().toString());
+  int verified(String partnerships) {
+    return installation.verify(partnerships, installation.heads());
   }
 
   /** Refers a case in which this name appears twice. */

@@ -132,7 +132,7 @@ class ErasedDataTest {
     assertFalse(file(file, "summary.txt").contains(NAME));
     assertTrue(file(file, "summary.txt").contains("Erased"));
     assertFalse(file(file, "values.jsonl").contains(base64(NAME)));
-    assertEquals("0", ground.verified(MK.value()));
+    assertEquals(0, ground.verified(MK.value()));
   }
 
   private static String base64(String text) {
@@ -228,7 +228,7 @@ class ErasedDataTest {
             instanceof Outcome.Refused,
         "once");
     ground.heads().signIfChanged(MK);
-    assertEquals("0", ground.verified(MK.value()));
+    assertEquals(0, ground.verified(MK.value()));
     assertEquals("Ann Third", named(person, "Ann Third").names().get(person.value()));
   }
 
@@ -267,7 +267,7 @@ class ErasedDataTest {
     assertEquals(List.of(), ground.columnsContaining(note));
     assertEquals(view.done().size(), after.done().size(), "that it was done stays");
     ground.heads().signIfChanged(MK);
-    assertEquals("0", ground.verified(MK.value()));
+    assertEquals(0, ground.verified(MK.value()));
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.InstantSource;
 import java.util.Locale;
+import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.CaseFilter;
@@ -126,15 +127,17 @@ class AuditTrailBenchmark {
   }
 
   private static void verify() {
-    String ended =
+    int exitCode =
         AuditTrailCheckCommand.run(
             setting("jdbc.url"),
             setting("jdbc.user"),
             setting("jdbc.password"),
             MILLION.value(),
-            setting("heads.folder"));
-    if (!ended.equals("0")) {
-      throw new IllegalStateException("the record does not hold");
+            new TreeHeadDirectory(Path.of(setting("heads.folder"))),
+            Optional.empty(),
+            System.out);
+    if (exitCode != 0) {
+      throw new IllegalStateException("The audit trail is not intact");
     }
   }
 

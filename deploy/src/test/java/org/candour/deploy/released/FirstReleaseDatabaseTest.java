@@ -18,11 +18,9 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.records.audittrail.RefusedCommandView;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.database.DatabaseLogin;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -114,15 +112,7 @@ class FirstReleaseDatabaseTest {
 
   @Test
   void verifies_against_its_signed_heads() {
-    DatabaseLogin runtime = installation.database().runtime();
-    assertEquals(
-        "0",
-        AuditTrailCheckCommand.run(
-            runtime.url(),
-            runtime.user(),
-            runtime.password(),
-            "",
-            Release.DECEMBER_18.heads().toString()));
+    assertEquals(0, installation.verify("", Release.DECEMBER_18.heads()));
   }
 
   private static CaseSnapshot expected(JsonNode known) {
