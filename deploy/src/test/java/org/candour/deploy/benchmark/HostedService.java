@@ -28,6 +28,7 @@ import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.domain.tenancy.PartnershipId;
@@ -57,7 +58,9 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
   /** Returns a data directory that holds the demo and one referral that went no further. */
   static Path demo() throws Exception {
     Path home = Path.of("target/it", "measure-home-" + UUID.randomUUID());
-    try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
+    // on the system clock, like the measured service, to which the tests' clock may be the future
+    try (RunningService service =
+        RunningService.start(home, RunningService.freePort(), Map.of(), JavaCommand.FAST_STARTUP)) {
       DemoSignInClient door = DemoSignInClient.of(HttpClient.newHttpClient(), service.baseUrl());
       TestApiClient unit = api(door, SmallHeapService.MANAGER);
       String cases = "/partnerships/" + MODEL.value() + "/cases";
