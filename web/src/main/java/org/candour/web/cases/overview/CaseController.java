@@ -63,6 +63,13 @@ public class CaseController extends AbstractController {
     if (view.isLimited()) {
       return showLimited(view, done);
     }
+    if (view.assessment().reviews().isEmpty()) {
+      // A referral without effect has no review to summarise. The list of steps says what to do.
+      return PageResponses.show(
+          "cases/steps.vm",
+          CaseHeader.subpage(view, view.title()).withBanner(frame.banner()),
+          new CasePageFactory(view).steps(""));
+    }
     CaseHeader head =
         CaseHeader.of(view, "")
             .withDuplicateLink(
