@@ -1,5 +1,8 @@
 package org.candour.deploy.audittrail;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +37,7 @@ public class TreeHeadSigningJob implements Job {
   private static final Logger LOG = Logger.getLogger(TreeHeadSigningJob.class.getName());
   private static final String LEASE = "signed-heads";
   private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
+  private static final Duration TIME_AT_SHUTDOWN = Duration.ofSeconds(20);
 
   private final String node = UUID.randomUUID().toString();
   private final Instant begun = Instant.now();
@@ -43,6 +47,7 @@ public class TreeHeadSigningJob implements Job {
   private final TreeHeadSigner heads;
   private final RestoreRecovery restore;
   private final Duration interval;
+  private volatile boolean hasRun;
 
   @Inject
   public TreeHeadSigningJob(
@@ -80,12 +85,11 @@ public class TreeHeadSigningJob implements Job {
 
   @Override
   public void run() {
+    hasRun = true;
     if (!restore.isPending() && mayRun()) {
       Instant now = clock.instant();
-      List<PartnershipActivity> all =
-          store.inTransactionWithRetry(tx -> tx.repository(PendingWorkRepository.class).activity());
       int failed = 0;
-      for (PartnershipActivity activity : schedule.due(all, now)) {
+      for (PartnershipActivity activity : schedule.due(activity(), now)) {
         if (sign(activity.partnership())) {
           schedule.visited(activity, now, heads.nextIdleHead(activity.partnership()));
         } else {
@@ -96,6 +100,37 @@ public class TreeHeadSigningJob implements Job {
         throw new IllegalStateException(failed + " tree heads were not signed");
       }
     }
+  }
+
+  /**
+   * Signs recent changes once the last request has ended. A restore begins with a shutdown, and
+   * repeats only the erasures that signing has listed.
+   */
+  void signAtShutdown(@Observes @BeforeDestroyed(ApplicationScoped.class) Object application) {
+    Instant deadline = clock.instant().plus(TIME_AT_SHUTDOWN);
+    // Older changes are signed already, even if the lease has passed to another node.
+    Instant recent = clock.instant().minus(interval.multipliedBy(3));
+    try {
+      if (!hasRun || restore.isPending()) {
+        return;
+      }
+      for (PartnershipActivity activity : activity()) {
+        if (clock.instant().isAfter(deadline)) {
+          LOG.warning("There was no time to sign every tree head before stopping");
+          return;
+        }
+        if (activity.lastWrite().isAfter(recent)) {
+          sign(activity.partnership());
+        }
+      }
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "The tree heads could not be signed before stopping", e);
+    }
+  }
+
+  private List<PartnershipActivity> activity() {
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(PendingWorkRepository.class).activity());
   }
 
   /**
