@@ -40,6 +40,7 @@ public final class Candour {
       return;
     }
     UnknownSettingWarner.warn(LauncherSettings.ofThisProcess());
+    HostChecks.unlockTrustStore();
     boolean starts = UnknownCommand.startsService(words);
     try {
       if (!starts && words.get(0).equals(CheckCommand.COMMAND)) {

@@ -1,9 +1,13 @@
 package org.candour.deploy;
 
+import java.io.File;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import org.candour.deploy.settings.StartupException;
 
 /**
@@ -11,6 +15,8 @@ import org.candour.deploy.settings.StartupException;
  */
 final class HostChecks {
   private static final String TRUST_STORE = "javax.net.ssl.trustStore";
+  private static final String PASSWORD = TRUST_STORE + "Password";
+  private static final String DEFAULT_PASSWORD = "changeit";
 
   private HostChecks() {}
 
@@ -23,6 +29,25 @@ final class HostChecks {
               + e.getMessage()
               + "). Add it to /etc/hosts, after 127.0.0.1.",
           e);
+    }
+  }
+
+  /**
+   * Gives commands the password with which the application server opens an operator's trust store.
+   * Without one, a store in keytool's default format appears empty.
+   */
+  static void unlockTrustStore() {
+    String file = System.getProperty(TRUST_STORE);
+    if (file != null && System.getProperty(PASSWORD) == null && hasDefaultPassword(file)) {
+      System.setProperty(PASSWORD, DEFAULT_PASSWORD);
+    }
+  }
+
+  private static boolean hasDefaultPassword(String trustStore) {
+    try {
+      return KeyStore.getInstance(new File(trustStore), DEFAULT_PASSWORD.toCharArray()).size() > 0;
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      return false;
     }
   }
 

@@ -17,7 +17,7 @@ record LoopbackCertificate(Path certificate, Path key, Path trustStore) {
       openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost \
         -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -out certificate.pem -keyout key.pem
       "$JAVA_HOME/bin/keytool" -importcert -noprompt -file certificate.pem \
-        -storetype JKS -keystore trusted.jks -storepass changeit
+        -keystore trusted.p12 -storepass changeit
       """;
 
   static LoopbackCertificate create(UnprivilegedHost host)
@@ -28,6 +28,6 @@ record LoopbackCertificate(Path certificate, Path key, Path trustStore) {
     return new LoopbackCertificate(
         folder.resolve("certificate.pem"),
         folder.resolve("key.pem"),
-        folder.resolve("trusted.jks"));
+        folder.resolve("trusted.p12"));
   }
 }
