@@ -173,6 +173,13 @@ final class CheckCommand {
               "These settings start the demo, where anyone can sign in. For production, give this"
                   + " command the service's environment."));
     }
+    if (SafeguardSettings.isProduction(settings)
+        && settings.find("candour.service.operators").isEmpty()
+        && settings.find("candour.partnerships").isEmpty()) {
+      results.add(
+          CheckResult.warning(
+              "No one can create a partnership. Set candour.service.operators (see docs/go-live.md)."));
+    }
     return results.isEmpty() ? CheckResult.ok("No fault found.") : CheckResult.combine(results);
   }
 

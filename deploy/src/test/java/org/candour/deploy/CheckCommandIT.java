@@ -118,6 +118,7 @@ class CheckCommandIT {
       assertThat(report.exitCode()).as(report.text()).isZero();
       assertThat(report.line("database"))
           .contains("exactly the grants", "schema is at version", "does not encrypt");
+      assertThat(report.line("settings")).contains("No one can create a partnership");
       assertThat(report.line("mail")).startsWith("OK");
       assertThat(report.line("LibreOffice")).containsPattern("was converted|unshare");
       assertThat(report.line("public address")).startsWith("WARN").contains("502");
