@@ -131,6 +131,8 @@ final class BackupCommand {
 
   private int restore(CommandDatabase database, Set<String> options)
       throws StartupException, ApplicationToolException, IOException {
+    database.requireStopped(
+        "Stop it first. A trial restore needs its own data directory, database and bucket.");
     int exitCode =
         database.write(
             (owner, home) -> {

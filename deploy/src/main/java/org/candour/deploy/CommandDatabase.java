@@ -42,6 +42,14 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
     }
   }
 
+  /** Fails with this advice if a service is using the data directory. */
+  void requireStopped(String advice) throws StartupException {
+    if (DataDirectory.isRunning(home())) {
+      throw new StartupException(
+          "Candour is running on the data directory " + home() + ". " + advice);
+    }
+  }
+
   /** Runs a task that only reads, even while the service is running. */
   int read(Task task) throws StartupException, ApplicationToolException, IOException {
     requireExisting();

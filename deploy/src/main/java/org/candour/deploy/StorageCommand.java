@@ -51,6 +51,7 @@ final class StorageCommand {
   private static int replaceFilesKey(CommandDatabase database)
       throws StartupException, ApplicationToolException, IOException {
     database.requireExisting();
+    database.requireStopped("Stop every node first.");
     Path key = FileSettings.keyPath(database.settings(), database.home());
     if (!Files.exists(key)) {
       throw new StartupException(

@@ -53,6 +53,9 @@ public final class AuditTrailCheckCommand {
               row -> row.getString(1),
               List.of());
       List<String> wanted = partnerships.isEmpty() ? all : List.of(partnerships.split(",", -1));
+      if (wanted.isEmpty()) {
+        to.println("This database has no partnerships, so there was nothing to verify.");
+      }
       int worst = Verify.HOLDS;
       for (String partnership : wanted) {
         if (!all.contains(partnership)) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The directory that stores signed tree heads outside the database. Each partnership has a file of
@@ -50,6 +51,16 @@ public final class TreeHeadDirectory {
   /** Returns whether the partnership has a list of erased values here. */
   public boolean hasErasureList(String partnership) {
     return Files.exists(folder.resolve(partnership + ".erased"));
+  }
+
+  /** Returns whether any partnership has such a list here. */
+  public boolean hasErasureLists() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.anyMatch(file -> file.toString().endsWith(".erased"));
+    }
   }
 
   /** Appends to the list of erased values. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -112,13 +113,20 @@ class EncryptedBackupTest {
       bad_input_changes_nothing(to);
       to.bucket.objects.put(newer, new byte[1]);
       to.bucket.objects.put("kent/an-operators-note", new byte[1]);
+      Run.of(() -> to.installation.verify("", to.installation.heads()))
+          .expect(0, "no partnerships");
       cleanBucket(to, true).expect(2, "Nothing was deleted. The database is empty");
       Path rotated = newPath();
       Files.copy(otherKey, rotated);
       Files.writeString(rotated, Files.readString(otherKey) + Files.readString(key));
 
+      to.installation.headsFolder().erased("kent", List.of());
       to.restore(backup, serviceKeys, Map.of(KEY, rotated.toString()))
-          .expect(0, "1 file read back whole", "1 file that this database does not refer to");
+          .expect(
+              0,
+              "erased again when the service starts",
+              "1 file read back whole",
+              "1 file that this database does not refer to");
 
       assertThat(to.download(reference, file)).isEqualTo(NOTE);
       cleanBucket(to, false).expect(0, "(kent 1)");

@@ -28,6 +28,7 @@ import java.util.zip.GZIPInputStream;
 import org.candour.deploy.browser.Chromium;
 import org.candour.deploy.launch.CommandRun;
 import org.candour.deploy.production.UnprivilegedHost.Server;
+import org.candour.proof.TreeHeadDirectory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +82,10 @@ class RealPartsIT {
 
     Path backup = backUp();
     checkEveryPart();
+    release.run(OWNER, "restore", backup.toString(), "no-keys").expect(2, "Candour is running");
+    ann.refers("Rowan Afterward");
     service.stop();
+    assertEveryEntryIsSigned();
     assertSecurityEventsWereLogged(service);
     assertProxyExplainsTheOutage(ann.page(), aCase);
 
@@ -150,6 +154,14 @@ class RealPartsIT {
     RealPartsUser bob = signIn("bob@example.org");
     bob.acceptsInvitation("Bob Dean", link);
     return bob;
+  }
+
+  private void assertEveryEntryIsSigned() throws Exception {
+    TreeHeadDirectory heads =
+        new TreeHeadDirectory(Path.of(release.settings().get("CANDOUR_HOME"), "heads"));
+    long signed = heads.newest(RealPartsUser.PARTNERSHIP).orElseThrow().head().entries();
+    assertThat(database.query("select count(*) from journal_entry"))
+        .containsExactly(Long.toString(signed));
   }
 
   private static void assertSecurityEventsWereLogged(Server service) throws IOException {

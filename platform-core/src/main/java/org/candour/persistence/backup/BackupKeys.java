@@ -64,7 +64,12 @@ public final class BackupKeys {
               + new String(pair.getPrivate().getEncoded(), StandardCharsets.US_ASCII)
               + "\n";
       PrivateFiles.write(file, text.getBytes(StandardCharsets.US_ASCII));
-      System.out.println("The backup key is in " + file + ". Set " + SETTING + " to that path.");
+      System.out.println(
+          "The backup key is in "
+              + file
+              + ". Backups use the first key in the file that "
+              + SETTING
+              + " names.");
       System.out.println(
           "Keep a copy away from this host and from the backups: they cannot be restored without it.");
       return 0;

@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,7 +97,8 @@ public final class DatabaseRestore {
       Optional<KeyChange> keyChange = own.check(copies, about.path("keys"));
       boolean signed = backup.verifySignature(own.trusted(copies));
       DatabaseRestore restore = new DatabaseRestore(connection, backup, about);
-      List<String> newer = restore.checkExternalHeads(storage.heads());
+      restore.checkExternalHeads(storage.heads());
+      boolean erasuresListed = new TreeHeadDirectory(storage.heads()).hasErasureLists();
       List<String> emptyTables = restore.tablesToDrop();
       backup.readAll();
       BackupBucketFiles files = BackupBucketFiles.of(backup);
@@ -115,7 +115,7 @@ public final class DatabaseRestore {
       if (copies.isPresent()) {
         own.installFrom(copies.get());
       }
-      restore.printSummary(to, intact, newer, storage.heads(), keepSchema);
+      restore.printSummary(to, intact, erasuresListed, storage.heads(), keepSchema);
       if (!signed) {
         to.println(
             "The backup is unsigned, or its signing key is not available, so changes"
@@ -198,13 +198,8 @@ public final class DatabaseRestore {
     return whole;
   }
 
-  /**
-   * Checks that the existing external heads match or extend those in the backup.
-   *
-   * @return the partnerships that have heads in the directory
-   */
-  private List<String> checkExternalHeads(Path heads) throws IOException, ImportException {
-    List<String> known = new ArrayList<>();
+  /** Checks that the existing external heads match or extend those in the backup. */
+  private void checkExternalHeads(Path heads) throws IOException, ImportException {
     for (Path copy : headFiles()) {
       Path path = heads.resolve(name(copy));
       if (copy.toString().endsWith(".heads") && Files.exists(path)) {
@@ -215,10 +210,8 @@ public final class DatabaseRestore {
                   + path
                   + " do not match this backup's history. Move that directory elsewhere, and keep it.");
         }
-        known.add(name(copy).replace(".heads", ""));
       }
     }
-    return known;
   }
 
   private String name(Path copy) {
@@ -371,7 +364,7 @@ public final class DatabaseRestore {
   }
 
   private void printSummary(
-      PrintStream to, boolean intact, List<String> known, Path heads, boolean keepSchema) {
+      PrintStream to, boolean intact, boolean erasuresListed, Path heads, boolean keepSchema) {
     long rows = 0;
     for (JsonNode table : about.path("rows")) {
       rows += table.asLong();
@@ -400,23 +393,23 @@ public final class DatabaseRestore {
     if (keepSchema) {
       to.println("The schema is that of the release that was backed up. Start that release on it.");
     }
-    to.println(erasureNotice(known, heads, keepSchema));
+    to.println(erasureNotice(erasuresListed, heads, keepSchema));
     to.println(
-        "Appointments ended since the backup are active again: ask each"
-            + " partnership to review its people.");
+        "Appointments ended since the backup are active again, and later legal holds are lost: ask each"
+            + " partnership to review both.");
   }
 
-  private String erasureNotice(List<String> known, Path heads, boolean keepSchema) {
+  private String erasureNotice(boolean erasuresListed, Path heads, boolean keepSchema) {
     if (keepSchema && !schemaTracksRestores()) {
       return "Data erased since the backup has been restored, and that release does"
           + " not erase it again automatically. Ask each business unit to repeat its"
           + " erasures.";
     }
-    return known.isEmpty()
+    return !erasuresListed
         ? "There is no erasure log in "
             + heads
             + ", so data erased since the backup has been restored. Ask each business"
             + " unit to repeat its erasures."
-        : "Data erased since the backup is erased again when the service starts.";
+        : "Data erased since the backup is erased again when the service starts. Unless it was stopped cleanly, with its database working, ask each business unit to repeat the erasures of its last minutes.";
   }
 }
