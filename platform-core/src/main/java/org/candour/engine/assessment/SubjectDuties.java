@@ -17,7 +17,6 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.KnownEntry;
@@ -62,12 +61,9 @@ record SubjectDuties(
     }
     Facts then = index.factsAt(firstNotice(step).orElseThrow());
     Map<String, Value> dates = new HashMap<>();
-    for (TimeLimit limit : step.limits()) {
-      for (DeadlineAnchor anchor : limit.shape().anchors()) {
-        if (anchor instanceof DeadlineAnchor.FactDate date
-            && own.of(date.fact()).equals(then.of(date.fact()))) {
-          dates.put(date.fact(), new Value.Moment(death.get().happened()));
-        }
+    for (String date : datesCountedFrom(step)) {
+      if (own.of(date).equals(then.of(date))) {
+        dates.put(date, new Value.Moment(death.get().happened()));
       }
     }
     return own.with(dates);
@@ -75,7 +71,7 @@ record SubjectDuties(
 
   /** Returns the entry that recorded the death, if the notice was given while they were alive. */
   private Optional<KnownEntry> firstSubjectsLaterDeath(Step step) {
-    if (!isGivenAtReferral(step) && !(isNotice(step) && dependsOnDeath(step))) {
+    if (!isAlwaysOwed(step) && !(isNotice(step) && dependsOnDeath(step))) {
       return Optional.empty();
     }
     Facts now = index.facts();
@@ -103,7 +99,7 @@ record SubjectDuties(
 
   /** Returns the subjects for whom a step is outstanding or, if none, for whom it was last done. */
   List<String> about(Step step) {
-    if (isGivenAtReferral(step)) {
+    if (isAlwaysOwed(step)) {
       return aboutLaterDeaths(step);
     }
     if (!isAboutPeople(step)) {
@@ -124,8 +120,8 @@ record SubjectDuties(
 
   /** Whether a notice that has been given does not cover everyone whom it now concerns. */
   boolean isOwedAgain(Step step) {
-    if (isGivenAtReferral(step)) {
-      return !diedSince(step, notices(step).get(0)).isEmpty();
+    if (isAlwaysOwed(step)) {
+      return notices(step).stream().limit(1).anyMatch(latest -> !diedSince(step, latest).isEmpty());
     }
     if (!isAboutPeople(step) || !isNotice(step)) {
       return false;
@@ -135,14 +131,35 @@ record SubjectDuties(
         && !since(step, records.get(records.size() - 1), index.facts()).isEmpty();
   }
 
-  /** Whether the referral says when the notice was given, so that it needs no condition. */
+  /**
+   * Whether it is a notice of the incident that needs no condition: the referral records it, or a
+   * national rule requires it from one of the case's dates, before any other step.
+   */
+  private boolean isAlwaysOwed(Step step) {
+    return isGivenAtReferral(step)
+        || (step.rule().national()
+            && step.guard().onlyWhen().isEmpty()
+            && step.guard().after().isEmpty()
+            && isNotice(step)
+            && !datesCountedFrom(step).isEmpty());
+  }
+
+  private static List<String> datesCountedFrom(Step step) {
+    return step.limits().stream()
+        .flatMap(limit -> limit.shape().anchors().stream())
+        .filter(DeadlineAnchor.FactDate.class::isInstance)
+        .map(anchor -> ((DeadlineAnchor.FactDate) anchor).fact())
+        .toList();
+  }
+
   private boolean isGivenAtReferral(Step step) {
     return step instanceof Step.Obligation duty && duty.doneOn().isPresent() && isNotice(step);
   }
 
-  /** Returns the entries that record such a notice, latest first and ending with the referral. */
+  /** Returns the entries that record a notice, latest first. The referral may be one. */
   private List<Long> notices(Step step) {
-    return Stream.concat(records(step).stream(), Stream.of(review.opening().sequence()))
+    return Stream.concat(records(step).stream(), firstNotice(step).stream())
+        .distinct()
         .sorted(Comparator.reverseOrder())
         .toList();
   }
@@ -157,7 +174,7 @@ record SubjectDuties(
 
   /** Returns those who have died since a notice, unless their facts give a new date for it. */
   private List<String> diedSince(Step step, long notice) {
-    String givenOn = ((Step.Obligation) step).doneOn().orElseThrow();
+    Optional<String> givenOn = ((Step.Obligation) step).doneOn();
     List<String> died = new ArrayList<>();
     index
         .facts()
@@ -170,7 +187,12 @@ record SubjectDuties(
                       .bySubject()
                       .getOrDefault(subject, now);
               boolean givenAgain =
-                  now.of(givenOn).moment().isPresent() && !now.of(givenOn).equals(then.of(givenOn));
+                  givenOn
+                      .filter(
+                          date ->
+                              now.of(date).moment().isPresent()
+                                  && !now.of(date).equals(then.of(date)))
+                      .isPresent();
               if (Family.saysDied(now) && !Family.saysDied(then) && !givenAgain) {
                 died.add(subject);
               }

@@ -6,17 +6,22 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.TemplateParameters;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -88,5 +93,32 @@ class LaterDeathTest {
   private static NationalDeadline reportDates(CasePageFixture aCase) {
     CaseView view = aCase.view();
     return view.nationalDeadline(view.assessment().reviews().get(0)).orElseThrow();
+  }
+
+  @Test
+  void is_notified_under_a_template_whose_notice_has_no_condition() {
+    YamlPolicyTexts texts = new YamlPolicyTexts();
+    TemplateParameters north =
+        new TemplateParameters(
+            new PartnershipId("north"), "North", "england-and-wales", LocalDate.of(2026, 1, 1));
+    Framework policy = texts.framework(texts.begun("children", north));
+    JournalEvent given =
+        new ProgressEvent.StepDone(
+            "review-1", "panel-notified", Optional.empty(), Optional.empty(), Map.of());
+    CasePageFixture aCase =
+        CasePageFixture.of(policy, policy.reviews().get("rapid-review"))
+            .orElseThrow()
+            .referredWith(Map.of("died", new Value.YesNo(false)))
+            .reported(given)
+            .with(DEATH);
+
+    StepStatus notice =
+        aCase.view().assessment().reviews().get(0).step("panel-notified").orElseThrow();
+    assertThat(notice.state()).isEqualTo(StepStatus.State.OPEN);
+    assertThat(notice.due().get(0).day()).contains(LocalDate.of(2026, 3, 23));
+    assertThat(aCase.view().tasks())
+        .anyMatch(shown -> shown.task().step().equals("panel-notified"));
+    assertThat(aCase.reported(given).view().tasks())
+        .noneMatch(shown -> shown.task().step().equals("panel-notified"));
   }
 }
