@@ -35,7 +35,7 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
         impact.savedForms(),
         "form",
         "forms",
-        "%s saved after a session timed out will be deleted. Saved forms are encrypted, so we cannot check what they contain.");
+        "%s saved but not sent will be deleted. Saved forms are encrypted, so we cannot check what they contain.");
     return new ImpactSummary(List.copyOf(summary.lost), List.copyOf(summary.kept));
   }
 
