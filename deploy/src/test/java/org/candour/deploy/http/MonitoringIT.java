@@ -86,12 +86,20 @@ class MonitoringIT extends AbstractHttpTestCase {
         Polling.until(
             "a client error is logged",
             () -> team.get(missing),
-            response -> !logged(response.header("X-Request-Id").orElseThrow()).isEmpty());
+            response -> !requestMessages(response.header("X-Request-Id").orElseThrow()).isEmpty());
     String id = page.header("X-Request-Id").orElseThrow();
     assertSays(404, "Reference: " + id + ".", page);
-    List<String> messages = logged(id).stream().map(line -> line.path("message").asText()).toList();
+    List<String> messages = requestMessages(id);
     assertEquals(1, messages.size(), messages::toString);
     assertTrue(messages.get(0).matches("Case\\w+\\.\\w+ returned 404 in \\d+ ms"), messages.get(0));
+  }
+
+  /** Leaves out the security event that one such request in each minute also causes. */
+  private static List<String> requestMessages(String id) {
+    return logged(id).stream()
+        .filter(line -> !line.has("event"))
+        .map(line -> line.path("message").asText())
+        .toList();
   }
 
   private static String scraped() throws IOException, InterruptedException {
