@@ -9,8 +9,18 @@ import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
 
-/** Test fixture: a node of the previous release, as its readiness probes show it. */
-public record PreviousRelease(Store store) {
+/** Test fixture: a node of an earlier release, as its readiness probes show it. */
+public record PreviousRelease(Store store, String lease) {
+  /** A node of release 1.0.0. */
+  public PreviousRelease(Store store) {
+    this(store, RollingUpgrade.PREVIOUS_READINESS_LEASE);
+  }
+
+  /** A node of an installation that skips release 1.0.0. */
+  public static PreviousRelease beforeVersion1(Store store) {
+    return new PreviousRelease(store, RollingUpgrade.OLDEST_READINESS_LEASE);
+  }
+
   /** Checks that a command is refused while the node serves, then stops the node. */
   public void assertBlocks(Callable<Outcome<?>> command) throws Exception {
     wasProbed(Duration.ZERO);
@@ -26,8 +36,6 @@ public record PreviousRelease(Store store) {
 
   public void wasProbed(Duration ago) {
     store.inTransactionWithRetry(
-        tx ->
-            tx.repository(LeaseRepository.class)
-                .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", ago.negated()));
+        tx -> tx.repository(LeaseRepository.class).tryLease(lease, "old", ago.negated()));
   }
 }

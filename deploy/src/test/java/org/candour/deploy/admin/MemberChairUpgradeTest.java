@@ -4,6 +4,7 @@ import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.done;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.policy.DraftView;
@@ -24,7 +25,7 @@ class MemberChairUpgradeTest {
   void waits_for_a_rolling_upgrade_to_finish(String chair) throws Exception {
     try (InstallationFixture own = InstallationFixture.create()) {
       PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
-      PreviousRelease old = new PreviousRelease(own.store());
+      PreviousRelease old = PreviousRelease.beforeVersion1(own.store());
       DraftView draft =
           office.changed(
               ANN,
@@ -32,6 +33,7 @@ class MemberChairUpgradeTest {
               "chair: not set",
               "chair: { rule: NA-S-01, " + chair + " }");
 
+      new PreviousRelease(own.store()).wasProbed(Duration.ZERO); // which can parse it
       old.assertBlocks(() -> office.sent(draft, FROM));
       VersionView sent = done(office.sent(draft, FROM));
 

@@ -5,6 +5,7 @@ import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.done;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -320,7 +321,8 @@ class ReviewUnderWayTest {
   @Test
   void waits_for_a_rolling_upgrade_to_finish() throws Exception {
     AddReviewUnderWay command = command("Mid Upgrade", NOTIFIED);
-    new PreviousRelease(own.store()).assertBlocks(() -> add(command));
+    PreviousRelease.beforeVersion1(own.store()).assertBlocks(() -> add(command));
+    new PreviousRelease(own.store()).wasProbed(Duration.ZERO); // which can read it
     done(add(command));
   }
 

@@ -230,8 +230,8 @@ class ImportedActionsTest {
   }
 
   @Test
-  void stays_history_while_the_previous_release_would_count_it_twice() throws Exception {
-    PreviousRelease old = new PreviousRelease(demo.installation.store());
+  void stays_history_while_a_release_before_version_1_would_count_it_twice() throws Exception {
+    PreviousRelease old = PreviousRelease.beforeVersion1(demo.installation.store());
     String review = pastReview("OLD 9");
     String reference = refer("Corwin Hatherley").reference();
     String row = "OLD 9,,Paint the fence.,mkcc,1/3/2027,Open";

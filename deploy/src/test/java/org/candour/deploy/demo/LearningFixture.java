@@ -185,7 +185,7 @@ public final class LearningFixture implements AutoCloseable {
     throw new AssertionError("The export has no summary");
   }
 
-  /** Leaves a case as the previous release stored it, without progress or findings. */
+  /** Leaves a case as an earlier release stored it, without progress or findings. */
   void forgetProjections(String reference) throws SQLException {
     DatabaseLogin owner = installation.database().owner();
     try (Connection connection =

@@ -99,21 +99,21 @@ class SharedTextTest {
   }
 
   @Test
-  void is_not_confirmed_while_a_node_of_the_previous_release_is_serving() {
+  void is_not_confirmed_while_a_node_from_before_version_1_is_serving() {
     String reference = refer("Linnet Thackeray");
-    previousReleaseWasProbed(Duration.ZERO);
+    olderNodeWasProbed(Duration.ZERO);
     try {
       assertThat(refusal(finding(reference, "Thackeray was not seen.", false, CONFIRMED)))
           .contains("being upgraded");
       done(finding(reference, "The child was not seen.", false, NOW));
     } finally {
-      previousReleaseWasProbed(Duration.ofMinutes(2));
+      olderNodeWasProbed(Duration.ofMinutes(2));
     }
     done(finding(reference, "Thackeray was not seen.", false, CONFIRMED));
   }
 
-  private static void previousReleaseWasProbed(Duration ago) {
-    new PreviousRelease(fixture.installation.store()).wasProbed(ago);
+  private static void olderNodeWasProbed(Duration ago) {
+    PreviousRelease.beforeVersion1(fixture.installation.store()).wasProbed(ago);
   }
 
   @Test

@@ -116,7 +116,7 @@ final class ClusterUser {
                   .headers()
                   .firstValue("Location")
                   .orElse("");
-          // The previous release returns to another page, but with the same message.
+          // A release before 1.0.0 returns to another page, but with the same message.
           if (!next.contains("done=noted")) {
             throw new IOException("after a note comes " + next);
           }

@@ -179,7 +179,7 @@ class InvitedAddressIT {
         .contains("Account confirmed for Jo Hartley", OTHER + " (verified)");
   }
 
-  /** The previous release asked for the scope openid alone, so its sessions are like this one. */
+  /** An earlier release asked for the scope openid alone, so its sessions are like this one. */
   @Test
   void waits_and_can_be_declined_if_the_session_has_no_address() throws Exception {
     PageSession invitee = PageSession.signIn(service, account(invitedAddress, true), false);

@@ -11,7 +11,7 @@ import org.candour.engine.assessment.ReviewStatus;
  */
 public record ReviewTimeliness(LocalDate concluded, boolean onTime) {
 
-  /** Empty until the limit is met. It is stored only for a node of the previous release to read. */
+  /** Empty until the limit is met. It is stored only for a node from before 1.0.0 to read. */
   public static Optional<ReviewTimeliness> of(ReviewStatus review) {
     return FirstLimit.of(review)
         .flatMap(

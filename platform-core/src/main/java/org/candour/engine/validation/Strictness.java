@@ -10,6 +10,6 @@ public enum Strictness {
   /** For API version 2026-12-26 and framework examples, which predate the strict requirements. */
   PARTIAL,
 
-  /** For pages, the current API version, and every version if the installation is strict. */
+  /** For pages, API versions from 2026-12-30, and every version if the installation is strict. */
   FULL
 }

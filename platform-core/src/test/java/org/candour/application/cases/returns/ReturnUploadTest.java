@@ -376,19 +376,19 @@ class ReturnUploadTest {
   void waits_for_a_rolling_upgrade_to_finish(TestStore db) throws Exception {
     Asked asked = Asked.on(db, false);
     ReturnUpload upload = asked.uploadLetter("manager");
-    previousReleaseWasProbed(db, Duration.ZERO);
+    releaseBeforeVersion1WasProbed(db, Duration.ZERO);
     try {
       assertThat(asked.save(upload).toString()).contains("being upgraded");
     } finally {
-      previousReleaseWasProbed(db, Duration.ofMinutes(2));
+      releaseBeforeVersion1WasProbed(db, Duration.ofMinutes(2));
     }
     done(asked.save(upload));
   }
 
-  private static void previousReleaseWasProbed(TestStore db, Duration ago) {
+  private static void releaseBeforeVersion1WasProbed(TestStore db, Duration ago) {
     db.run(
         tx ->
             tx.repository(LeaseRepository.class)
-                .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", ago.negated()));
+                .tryLease(RollingUpgrade.OLDEST_READINESS_LEASE, "old", ago.negated()));
   }
 }
