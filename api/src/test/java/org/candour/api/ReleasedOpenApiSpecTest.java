@@ -33,9 +33,14 @@ class ReleasedOpenApiSpecTest {
 
   private static final Set<String> TODAY = parts(OpenApiSpecFixture.read());
 
+  private static final LocalDate LATEST = releases().max(LocalDate::compareTo).orElseThrow();
+
   static Stream<LocalDate> releases() {
     return Stream.of(
-        ApiVersionFallbacks.FIRST, LocalDate.of(2026, 12, 25), LocalDate.of(2026, 12, 26));
+        ApiVersionFallbacks.FIRST,
+        LocalDate.of(2026, 12, 25),
+        LocalDate.of(2026, 12, 26),
+        LocalDate.of(2026, 12, 30));
   }
 
   @ParameterizedTest
@@ -71,6 +76,40 @@ class ReleasedOpenApiSpecTest {
         .containsAll(ApiVersionFallbacks.TODAY.all().keySet().stream().map(WireCodes::of).toList());
   }
 
+  @Test
+  void gains_nothing_under_its_own_date() {
+    Set<String> additions = new TreeSet<>(TODAY);
+    additions.removeAll(parts(document(LATEST)));
+
+    assertThat(ApiVersionFallbacks.TODAY.dates().tailSet(LATEST.plusDays(1)))
+        .as(
+            "All additions since %s share one new date, in ApiVersionFallbacks.NEWEST: %s",
+            LATEST, additions)
+        .hasSizeBetween(additions.isEmpty() ? 0 : 1, 1);
+  }
+
+  /** Each line has the version that added a code, the code, and what earlier versions get. */
+  @Test
+  void keeps_the_date_and_the_fallback_of_each_of_its_codes() throws IOException {
+    List<String> released =
+        ApiVersionFallbacks.TODAY.all().entrySet().stream()
+            .filter(code -> !code.getValue().since().isAfter(LATEST))
+            .map(
+                code ->
+                    String.join(
+                        " ",
+                        code.getValue().since().toString(),
+                        WireCodes.of(code.getKey()),
+                        WireCodes.of(code.getValue().before())))
+            .sorted()
+            .toList();
+    Files.write(Path.of("target/fallbacks.txt"), released);
+
+    assertThat(released)
+        .as("A released fallback never changes, and a new code needs a date after %s", LATEST)
+        .isEqualTo(Files.readAllLines(Path.of("src/test/resources/released/fallbacks.txt")));
+  }
+
   /**
    * A record decides its schema, so renaming a component would otherwise change the API unnoticed.
    */
@@ -87,7 +126,7 @@ class ReleasedOpenApiSpecTest {
   private static List<String> unreleasedFields() throws IOException {
     JsonNode sources =
         OpenApiAssembler.merge(Path.of("src/main/openapi")).at("/components/schemas");
-    JsonNode latest = document(releases().max(LocalDate::compareTo).orElseThrow());
+    JsonNode latest = document(LATEST);
     List<String> lines = new ArrayList<>();
     for (Map.Entry<String, JsonNode> source : sources.properties()) {
       if (source.getValue().has("x-record")) {

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An API client generated from the OpenAPI specification")
 @ExtendWith(SharedService.class)
@@ -83,12 +85,13 @@ class GeneratedClientIT {
     assertThat(read.get("limits").toString()).contains("office is closed");
   }
 
-  @Test
-  void of_the_third_release_refers_and_reads_a_case() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"2026-12-26", "2026-12-30"})
+  void of_a_later_release_refers_and_reads_a_case(String version) throws Exception {
     Map<String, String> headers = headers("mk-together", "grace-adeyemi");
-    headers.put("Candour-Description", "2026-12-26");
+    headers.put("Candour-Description", version);
 
-    assertReferredAndRead(run(released("2026-12-26"), "ReferAndRead", headers));
+    assertReferredAndRead(run(released(version), "ReferAndRead", headers));
   }
 
   @Test

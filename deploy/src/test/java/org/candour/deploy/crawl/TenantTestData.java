@@ -982,7 +982,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /** Names the newest API version, because the first has no codes for later kinds of entry. */
   private static JsonNode journal(CrawlUser unit, String aCase) {
     Map<String, String> version =
-        Map.of(ApiVersionFallbacks.HEADER, ApiVersionFallbacks.DECEMBER_30.toString());
+        Map.of(ApiVersionFallbacks.HEADER, ApiVersionFallbacks.NEWEST.toString());
     return sent(unit, new CrawlRequest("", "GET", aCase + "/journal", "", "", version))
         .path("entries");
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 @DisplayName("Pages and the API refuse the same")
 class SameRulesIT extends AbstractHttpTestCase {
   private static final String KENT = "/partnerships/kent";
-  private static final String CURRENT = ApiVersionFallbacks.DECEMBER_30.toString();
+  private static final String CURRENT = ApiVersionFallbacks.NEWEST.toString();
   private static final String RELEASED = ApiVersionFallbacks.DECEMBER_26.toString();
 
   /** Whom a rule binds while the installation is not strict. */

@@ -3,7 +3,9 @@ package org.candour.deploy.released;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +15,11 @@ import org.candour.deploy.database.TestDatabase;
 public enum Release {
   DECEMBER_18("2026-12-18", "2026-12-18"),
   DECEMBER_26("2026-12-26", "2026-12-25"),
-  DECEMBER_29("2026-12-29", "2026-12-26");
+  DECEMBER_29("2026-12-29", "2026-12-26"),
+  DECEMBER_31("2026-12-31", "2026-12-30");
+
+  /** The newest release, 1.0.0. */
+  public static final Release PREVIOUS = DECEMBER_31;
 
   private final String day;
   private final String apiVersion;
@@ -26,6 +32,23 @@ public enum Release {
   /** The releases that left files, a backup, an export and an {@code expected.json}. */
   static List<Release> withBackups() {
     return Stream.of(values()).filter(release -> release != DECEMBER_18).toList();
+  }
+
+  /** The releases with backups, other than the newest. */
+  static List<Release> older() {
+    return withBackups().stream().filter(release -> release != PREVIOUS).toList();
+  }
+
+  /** The releases that also left their backup and export encrypted. */
+  static List<Release> withEncryption() {
+    return Stream.of(values()).filter(release -> release.compareTo(DECEMBER_31) >= 0).toList();
+  }
+
+  /** Copies one of its keys into a directory, because a key that others can read is refused. */
+  public Path copyKey(String name, Path directory) throws IOException {
+    Path copy = Files.createDirectories(directory).resolve(name);
+    Files.copy(folder().resolve(name), copy);
+    return Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
   }
 
   String apiVersion() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -29,12 +30,7 @@ class ReleasedDataIT {
   @MethodSource("org.candour.deploy.released.Release#withBackups")
   void opens_whole_from_its_database_and_its_backup(Release release) throws Exception {
     run("restore", release.folder().resolve("backup").toString(), release.folder().toString());
-    try (TestDatabase migrated = release.loadDatabase().migrate()) {
-      Map<String, String> tables = migrated.checksums();
-      // A restore records itself, and jobs renewed their leases between the backup and the dump.
-      tables.keySet().removeAll(Set.of("restored", "lease"));
-      assertThat(database.checksums()).containsAllEntriesOf(tables);
-    }
+    assertRestoredRowsMatchDatabase(release);
     try (ReleasedService service = new ReleasedService(release, home, database)) {
       ExpectedData.verify(release, service, partnership -> true);
       if (release == Release.DECEMBER_26) {
@@ -50,6 +46,33 @@ class ReleasedDataIT {
     run("import", release.folder().resolve("mk-together.zip").toString());
     try (ReleasedService service = new ReleasedService(release, home, database)) {
       ExpectedData.verify(release, service, "mk-together"::equals);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.deploy.released.Release#withEncryption")
+  void restores_the_same_rows_from_its_encrypted_backup(Release release) throws Exception {
+    Path backup = release.folder().resolve("backup-encrypted");
+    runWithBackupKey(release, "restore", backup.toString(), release.folder().toString());
+    assertRestoredRowsMatchDatabase(release);
+    run("verify");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.deploy.released.Release#withEncryption")
+  void opens_whole_from_an_encrypted_export(Release release) throws Exception {
+    runWithBackupKey(release, "import", release.folder().resolve("mk-together.zip.age").toString());
+    try (ReleasedService service = new ReleasedService(release, home, database)) {
+      ExpectedData.verify(release, service, "mk-together"::equals);
+    }
+  }
+
+  private void assertRestoredRowsMatchDatabase(Release release) throws Exception {
+    try (TestDatabase migrated = release.loadDatabase().migrate()) {
+      Map<String, String> tables = migrated.checksums();
+      // A restore records itself, and jobs renewed their leases between the backup and the dump.
+      tables.keySet().removeAll(Set.of("restored", "lease"));
+      assertThat(database.checksums()).containsAllEntriesOf(tables);
     }
   }
 
@@ -70,6 +93,14 @@ class ReleasedDataIT {
     assertThat(service.get("marie-lennox", dudley + "/policy/update").statusCode())
         .as("a panel member does not see drafts")
         .isEqualTo(404);
+  }
+
+  private void runWithBackupKey(Release release, String... arguments)
+      throws IOException, InterruptedException {
+    Path key = release.copyKey("backup.key", Path.of(home + "-backup-key"));
+    Map<String, String> settings = new HashMap<>(database.settings());
+    settings.put("CANDOUR_BACKUP_KEY", key.toAbsolutePath().toString());
+    CommandRun.of(home, settings, arguments).expect(0);
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {

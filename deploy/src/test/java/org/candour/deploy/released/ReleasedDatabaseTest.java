@@ -16,6 +16,7 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.ReferenceDataCache;
@@ -30,6 +31,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,9 +48,25 @@ class ReleasedDatabaseTest {
               + "(cases/(?<reference>[^/]+)|bodies/(?<body>[^/]+)/meetings/(?<meeting>[^/]+))"
               + "(/files|/business/(?<item>[^/]+)/papers)/(?<file>[^/]+)");
 
+  private static final Pattern REFERRAL_FILE_URL =
+      Pattern.compile(
+          "/api/partnerships/(?<partnership>[^/]+)/public-referrals/(?<referral>[^/]+)"
+              + "/files/(?<file>[^/]+)");
+
+  /** The newest database holds the checksum of every released migration. */
+  @Test
+  void opens_with_its_cases_files_and_signed_heads() throws Exception {
+    verifyDatabase(Release.PREVIOUS);
+  }
+
+  @Tag("long")
   @ParameterizedTest
-  @MethodSource("org.candour.deploy.released.Release#withBackups")
-  void opens_with_its_cases_files_and_signed_heads(Release release) throws Exception {
+  @MethodSource("org.candour.deploy.released.Release#older")
+  void opens_when_later_releases_were_skipped(Release release) throws Exception {
+    verifyDatabase(release);
+  }
+
+  private static void verifyDatabase(Release release) throws Exception {
     JsonNode expected = release.readJson("expected.json");
     try (InstallationFixture installation =
         InstallationFixture.on(release.loadDatabase().migrate())) {
@@ -80,7 +98,7 @@ class ReleasedDatabaseTest {
       AttachmentService attachments =
           new AttachmentService(store, cache, release::endOfDay, storage);
       for (JsonNode file : expected.get("files")) {
-        verifyFile(attachments, file);
+        verifyFile(file, open(casework, attachments, file));
       }
       verifyFrameworksAreUnchanged(store);
     }
@@ -126,7 +144,17 @@ class ReleasedDatabaseTest {
         .isEqualTo(ExpectedData.texts(search.get("cases")));
   }
 
-  private static void verifyFile(AttachmentService attachments, JsonNode file) throws IOException {
+  private static Optional<OpenedFile> open(
+      Casework casework, AttachmentService attachments, JsonNode file) {
+    Matcher referral = REFERRAL_FILE_URL.matcher(file.get("get").asText());
+    if (referral.matches()) {
+      TenantUser reader = user(referral.group("partnership"), file.get("as"));
+      return casework
+          .referralInbox()
+          .view(reader, referral.group("referral"))
+          .flatMap(view -> view.file(referral.group("file")))
+          .flatMap(found -> attachments.openChecked(reader, found));
+    }
     Matcher url = FILE_URL.matcher(file.get("get").asText());
     assertThat(url.matches()).as(file.toString()).isTrue();
     AttachmentTarget target =
@@ -134,15 +162,17 @@ class ReleasedDatabaseTest {
             ? new AttachmentTarget.InCase(url.group("reference"))
             : new AttachmentTarget.AtMeeting(
                 url.group("body"), url.group("meeting"), Optional.ofNullable(url.group("item")));
-    var opened =
-        attachments.open(user(url.group("partnership"), file.get("as")), target, url.group("file"));
+    return attachments.open(
+        user(url.group("partnership"), file.get("as")), target, url.group("file"));
+  }
 
+  private static void verifyFile(JsonNode file, Optional<OpenedFile> opened) throws IOException {
     assertThat(opened.isPresent()).as("opens: %s", file).isEqualTo(file.has("sha256"));
     if (opened.isPresent()) {
       ByteArrayOutputStream content = new ByteArrayOutputStream();
       opened.get().writeTo(content);
       assertThat(ByteString.of(content.toByteArray()).sha256().hex())
-          .as(url.group())
+          .as(file.get("get").asText())
           .isEqualTo(file.get("sha256").asText());
     }
   }

@@ -64,8 +64,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** The first API version to which the newer requirements apply. */
   public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
 
-  /** The newest description. */
-  public static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
+  /** The API version of release 1.0.0. */
+  private static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
+
+  /** The version at the top of the specification. A fallback names its own date, never this. */
+  public static final LocalDate NEWEST = DECEMBER_30;
 
   /** The first API version with partial dates (a year, or a month and year). */
   public static final LocalDate PARTLY_KNOWN = DECEMBER;
@@ -496,7 +499,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   public SortedSet<LocalDate> dates() {
     SortedSet<LocalDate> dates = new TreeSet<>();
     dates.add(FIRST);
-    dates.add(DECEMBER_30);
+    dates.add(NEWEST);
     all.values().forEach(later -> dates.add(later.since()));
     return dates;
   }
