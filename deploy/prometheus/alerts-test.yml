@@ -45,6 +45,17 @@ tests:
             exp_annotations: { summary: "Requests are failing." }
   - interval: 1m
     input_series:
+      - { series: 'candour_requests_refused_total{queue="read"}', values: 0+60x200 }
+      - { series: 'candour_requests_refused_total{queue="heavy"}', values: 0+60x200 }
+    alert_rule_test:
+      - { eval_time: 0m, alertname: CandourOverloaded, exp_alerts: [] }
+      - eval_time: 3h
+        alertname: CandourOverloaded
+        exp_alerts:
+          - exp_labels: { severity: warning, queue: read }
+            exp_annotations: { summary: "A node is too busy, and is refusing reads." }
+  - interval: 1m
+    input_series:
       - { series: 'candour_disk_free_bytes', values: 1000000000x200 }
     alert_rule_test:
       - eval_time: 3h

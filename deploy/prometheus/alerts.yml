@@ -21,6 +21,11 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations: { summary: "Requests are failing." }
+      - alert: CandourOverloaded
+        expr: 'rate(candour_requests_refused_total{queue="read"}[5m]) > 0.1'
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: "A node is too busy, and is refusing reads." }
       - alert: CandourLowDiskSpace
         expr: 'candour_disk_free_bytes < 5e9'
         labels: { severity: warning }

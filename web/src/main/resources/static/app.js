@@ -33,6 +33,7 @@ const looking = document.querySelector('[data-look-again]')
 if (looking) {
   const again = async () => {
     const answer = await fetch(location.href, { credentials: 'same-origin', cache: 'no-store' })
+    if (answer.status === 503) return setTimeout(again, 5000)
     const page = new DOMParser().parseFromString(await answer.text(), 'text/html')
     const now = page.querySelector('[data-look-again]')
     if (answer.ok && now) {

@@ -5,6 +5,7 @@ import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
 import java.util.Set;
+import org.candour.http.AdmissionFilter;
 import org.candour.http.EndpointNameFilter;
 import org.candour.http.ResourceScanner;
 import org.candour.http.SecurityLogFilter;
@@ -22,7 +23,10 @@ public class ApiApplication extends Application {
   @Override
   public Set<Class<?>> getClasses() {
     return ResourceScanner.scan(
-        ApiApplication.class, EndpointNameFilter.class, SecurityLogFilter.class);
+        ApiApplication.class,
+        EndpointNameFilter.class,
+        AdmissionFilter.class,
+        SecurityLogFilter.class);
   }
 
   /**

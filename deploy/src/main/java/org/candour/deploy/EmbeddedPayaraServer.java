@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
+import org.candour.http.Bulkheads;
 
 /** The Payara Micro application server, running the application in this process. */
 final class EmbeddedPayaraServer implements AutoCloseable {
@@ -26,6 +27,8 @@ final class EmbeddedPayaraServer implements AutoCloseable {
   private static final String LISTENER =
       NETWORK + "network-listeners.network-listener.http-listener.";
 
+  private static final String THREAD_POOL =
+      "configs.config.server-config.thread-pools.thread-pool.http-thread-pool.";
   private static final Set<String> UNWANTED_HOOKS =
       Set.of("Payara Micro Shutdown Hook", "Logging-Cleaner");
 
@@ -200,6 +203,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
             // An HTTP/2 connection counts as idle while its request waits for the demo to be
             // seeded.
             http + "timeout-seconds=" + (DemoMode.isOn() ? 600 : 30),
+            "set " + THREAD_POOL + "max-thread-pool-size=" + Bulkheads.SERVER_THREADS,
             // a large file on a slow connection can take an hour, with stalls
             http + "request-timeout-seconds=3600",
             network + "transports.transport.tcp.read-timeout-millis=120000",

@@ -1,93 +1,180 @@
 package org.candour.http;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many heavy requests run at once on this node. A rate limit alone lets a burst of
- * exports fill the heap. No partnership can take every slot, and no user all of a partnership's.
+ * Limits how many requests of one kind run at once on this node, and queues the rest fairly.
+ *
+ * <p>A free slot goes to the partnership with the fewest running requests, then to the user with
+ * the fewest requests, then to the oldest request. A full queue drops a request of the partnership
+ * and user with the most waiting, so a flood displaces only itself. Nothing is remembered of a
+ * partnership or user without a request, so made-up ids use no memory.
  */
-@ApplicationScoped
-public class Bulkhead {
-  static final int PER_NODE = 4;
-  static final int PER_PARTNERSHIP = 2;
+public final class Bulkhead {
+  /** How many requests may run on the node, for one partnership and for one user, and may wait. */
+  record Limits(int perNode, int perPartnership, int perUser, int waiting) {}
 
-  /** A waiting request occupies one of the server's 200 threads. */
-  static final int WAITING_PER_PARTNERSHIP = 40;
+  enum State {
+    WAITING,
+    RUNNING,
+    REFUSED,
+    RELEASED
+  }
 
-  private static final int WAITING_PER_NODE = 100;
+  private final Limits limits;
+  private final Permits running = new Permits();
+  private final Permits waiting = new Permits();
+  private long refusals;
 
-  /**
-   * No method may be declared {@code synchronized}: the CDI proxy copies the modifier, and a
-   * waiting request would keep the proxy locked against the release that it waits for.
-   */
-  private final Object lock = new Object();
-
-  private final List<Permit> running = new ArrayList<>();
-  private final List<Permit> waiting = new ArrayList<>();
+  Bulkhead(Limits limits) {
+    this.limits = limits;
+  }
 
   /** One request's claim on a slot. Permits are compared by identity. */
-  static final class Permit {
+  final class Permit {
     private final String partnership;
     private final String user;
+    private final CountDownLatch decided = new CountDownLatch(1);
+    private volatile State state = State.WAITING;
 
     private Permit(String partnership, String user) {
       this.partnership = partnership;
       this.user = user;
     }
-  }
 
-  /** Waits for a slot, first come first served; empty if none is free in time. */
-  Optional<Permit> acquire(String partnership, String user, Duration patience) {
-    Permit permit = new Permit(partnership, user);
-    synchronized (lock) {
-      waiting.add(permit);
+    State state() {
+      return state;
+    }
+
+    /** Waits for the slot. Returns false, and leaves the queue, if none is granted in time. */
+    boolean await(Duration patience) {
       try {
-        boolean queueIsFull =
-            waiting.size() > WAITING_PER_NODE
-                || count(waiting, partnership) > WAITING_PER_PARTNERSHIP;
-        long deadline = System.nanoTime() + (queueIsFull ? 0 : patience.toNanos());
-        while (!isNext(permit)) {
-          long left = deadline - System.nanoTime();
-          if (left <= 0) {
-            return Optional.empty();
-          }
-          TimeUnit.NANOSECONDS.timedWait(lock, left);
+        if (!decided.await(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+          refuse(this);
         }
-        running.add(permit);
-        return Optional.of(permit);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        return Optional.empty();
-      } finally {
-        waiting.remove(permit);
-        lock.notifyAll();
+        refuse(this);
       }
+      return state == State.RUNNING;
+    }
+
+    /** Gives the slot to the next request. Does nothing unless this permit holds one. */
+    void release() {
+      finish(this);
+    }
+
+    private void decide(State outcome) {
+      state = outcome;
+      decided.countDown();
     }
   }
 
-  void release(Permit permit) {
-    synchronized (lock) {
-      running.remove(permit);
-      lock.notifyAll();
+  /** Joins the queue without blocking. The permit may already be running or refused. */
+  synchronized Permit request(String partnership, String user) {
+    Permit permit = new Permit(partnership, user);
+    waiting.add(permit);
+    grantNext();
+    if (waiting.inOrder.size() > limits.waiting()) {
+      refuse(newestOfLongestQueue());
+    }
+    return permit;
+  }
+
+  /** Returns how many requests are waiting now. */
+  public synchronized int waiting() {
+    return waiting.inOrder.size();
+  }
+
+  /** Returns how many requests have been refused since the node started. */
+  public synchronized long refusals() {
+    return refusals;
+  }
+
+  private synchronized void refuse(Permit permit) {
+    if (waiting.remove(permit)) {
+      refusals++;
+      permit.decide(State.REFUSED);
     }
   }
 
-  private boolean isNext(Permit permit) {
-    return waiting.stream().filter(this::hasRoom).findFirst().equals(Optional.of(permit));
+  private synchronized void finish(Permit permit) {
+    if (running.remove(permit)) {
+      permit.state = State.RELEASED;
+      grantNext();
+    }
   }
 
-  private boolean hasRoom(Permit permit) {
-    return running.size() < PER_NODE
-        && count(running, permit.partnership) < PER_PARTNERSHIP
-        && running.stream().noneMatch(other -> other.user.equals(permit.user));
+  private void grantNext() {
+    for (Optional<Permit> next = next(); next.isPresent(); next = next()) {
+      waiting.remove(next.get());
+      running.add(next.get());
+      next.get().decide(State.RUNNING);
+    }
   }
 
-  private static long count(List<Permit> permits, String partnership) {
-    return permits.stream().filter(permit -> permit.partnership.equals(partnership)).count();
+  /** Of equal permits, {@code min} returns the first, which is the oldest. */
+  private Optional<Permit> next() {
+    if (running.inOrder.size() >= limits.perNode()) {
+      return Optional.empty();
+    }
+    return waiting.inOrder.stream()
+        .filter(permit -> running.ofPartnership(permit) < limits.perPartnership())
+        .filter(permit -> running.ofUser(permit) < limits.perUser())
+        .min(
+            Comparator.comparingInt(running::ofPartnership)
+                .thenComparingInt(permit -> running.ofUser(permit) + waiting.ofUser(permit)));
+  }
+
+  private Permit newestOfLongestQueue() {
+    return waiting.inOrder.stream()
+        .reduce((older, newer) -> queueLength(newer) >= queueLength(older) ? newer : older)
+        .orElseThrow();
+  }
+
+  private int queueLength(Permit permit) {
+    return waiting.ofPartnership(permit) + waiting.ofUser(permit);
+  }
+
+  /** Permits in order of arrival, counted by partnership and by user. */
+  private static final class Permits {
+    private final List<Permit> inOrder = new ArrayList<>();
+    private final Map<String, Integer> byPartnership = new HashMap<>();
+    private final Map<String, Integer> byUser = new HashMap<>();
+
+    void add(Permit permit) {
+      inOrder.add(permit);
+      byPartnership.merge(permit.partnership, 1, Integer::sum);
+      byUser.merge(permit.user, 1, Integer::sum);
+    }
+
+    boolean remove(Permit permit) {
+      if (!inOrder.remove(permit)) {
+        return false;
+      }
+      decrement(byPartnership, permit.partnership);
+      decrement(byUser, permit.user);
+      return true;
+    }
+
+    int ofPartnership(Permit permit) {
+      return byPartnership.getOrDefault(permit.partnership, 0);
+    }
+
+    int ofUser(Permit permit) {
+      return byUser.getOrDefault(permit.user, 0);
+    }
+
+    private static void decrement(Map<String, Integer> counts, String key) {
+      counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+    }
   }
 }

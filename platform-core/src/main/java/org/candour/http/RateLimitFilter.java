@@ -35,7 +35,7 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
           .flatMap(rateLimited -> limiter.wait(rateLimited.value(), from))
           .ifPresent(this::refuse);
       Principal user = from.getUserPrincipal();
-      if (user != null && isHeavy() && !slot.acquire(tenant(request, user), user.getName())) {
+      if (user != null && isHeavy() && !slot.acquireHeavy(request, user)) {
         refuse(RETRY_WHEN_BUSY);
       }
     }
@@ -47,12 +47,6 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
             .map(ResourceInfo::getResourceMethod)
             .filter(method -> method.isAnnotationPresent(Heavy.class))
             .isPresent();
-  }
-
-  /** A request that is not about one partnership counts against its user alone. */
-  private static String tenant(ContainerRequestContext request, Principal user) {
-    String partnership = request.getUriInfo().getPathParameters().getFirst("partnership");
-    return partnership == null ? "user " + user.getName() : partnership;
   }
 
   @Override

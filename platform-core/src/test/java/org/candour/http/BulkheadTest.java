@@ -1,83 +1,122 @@
 package org.candour.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.http.Bulkhead.State.REFUSED;
+import static org.candour.http.Bulkhead.State.RUNNING;
+import static org.candour.http.Bulkhead.State.WAITING;
 
-import java.lang.reflect.Modifier;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.candour.http.Bulkhead.Limits;
 import org.candour.http.Bulkhead.Permit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@DisplayName("Only a few heavy requests run at once")
+@DisplayName("A few requests run at once, and the rest queue fairly")
 @Timeout(30)
 class BulkheadTest {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final int QUEUE = 10;
+  private static final String ANONYMOUS = BulkheadSlot.userName(null);
 
-  private final Bulkhead bulkhead = new Bulkhead();
+  private final Bulkhead bulkhead = new Bulkhead(new Limits(2, 2, 2, QUEUE));
 
-  private Optional<Permit> now(String partnership, String user) {
-    return bulkhead.acquire(partnership, user, Duration.ZERO);
-  }
-
-  /** Returns once the request is in the queue. */
-  private FutureTask<Optional<Permit>> queued(String partnership, String user) {
-    FutureTask<Optional<Permit>> request =
-        new FutureTask<>(() -> bulkhead.acquire(partnership, user, LONG));
-    Thread thread = new Thread(request);
-    thread.start();
-    while (thread.getState() != Thread.State.TIMED_WAITING && !request.isDone()) {
-      Thread.onSpinWait();
-    }
-    return request;
+  private static List<Permit> many(int count, IntFunction<Permit> request) {
+    return IntStream.range(0, count).mapToObj(request).toList();
   }
 
   @Test
-  void one_for_a_user_two_for_a_partnership_and_four_for_the_node() {
-    assertThat(now("north", "ann")).isPresent();
-    assertThat(now("north", "ann")).isEmpty();
-    assertThat(now("north", "bob")).isPresent();
-    assertThat(now("north", "cat")).isEmpty();
-    assertThat(now("south", "dan")).isPresent();
-    assertThat(now("east", "eve")).isPresent();
-    assertThat(now("west", "fay")).isEmpty();
+  void heavy_requests_run_one_for_a_user_two_for_a_partnership_and_four_for_the_node() {
+    Bulkhead heavy = new Bulkheads().heavy();
+
+    assertThat(heavy.request("north", "ann").state()).isEqualTo(RUNNING);
+    assertThat(heavy.request("north", "ann").state()).isEqualTo(WAITING);
+    assertThat(heavy.request("north", "bob").state()).isEqualTo(RUNNING);
+    assertThat(heavy.request("north", "cat").state()).isEqualTo(WAITING);
+    assertThat(heavy.request("south", "dan").state()).isEqualTo(RUNNING);
+    assertThat(heavy.request("east", "eve").state()).isEqualTo(RUNNING);
+    assertThat(heavy.request("west", "fay").state()).isEqualTo(WAITING);
   }
 
   @Test
-  void a_released_slot_goes_to_the_request_that_has_waited_longest() throws Exception {
-    Permit first = now("north", "ann").orElseThrow();
-    FutureTask<Optional<Permit>> second = queued("north", "ann");
-    FutureTask<Optional<Permit>> third = queued("north", "ann");
+  void the_reads_of_one_partnership_leave_a_slot_for_another() {
+    Bulkhead reads = new Bulkheads().reads();
+    many(1_000, user -> reads.request("north", "user-" + user));
 
-    bulkhead.release(first);
-
-    Permit granted = second.get(10, TimeUnit.SECONDS).orElseThrow();
-    assertThat(third).isNotDone();
-    bulkhead.release(granted);
-    assertThat(third.get(10, TimeUnit.SECONDS)).isPresent();
+    assertThat(reads.request("south", "dan").state()).isEqualTo(RUNNING);
   }
 
   @Test
-  void a_full_queue_refuses_at_once_and_does_not_delay_another_partnership() {
-    assertThat(now("north", "ann")).isPresent();
-    List<FutureTask<Optional<Permit>>> queue = new ArrayList<>();
-    for (int i = 0; i < Bulkhead.WAITING_PER_PARTNERSHIP; i++) {
-      queue.add(queued("north", "ann"));
-    }
+  void among_equals_a_released_slot_goes_to_the_request_that_has_waited_longest() {
+    List<Permit> permits = many(4, user -> bulkhead.request("north", "user-" + user));
 
-    assertThat(bulkhead.acquire("north", "ann", LONG)).isEmpty();
-    assertThat(now("south", "dan")).isPresent();
-    queue.forEach(request -> request.cancel(true));
+    permits.get(0).release();
+    permits.get(0).release();
+
+    assertThat(permits.subList(2, 4)).extracting(Permit::state).containsExactly(RUNNING, WAITING);
   }
 
   @Test
-  void a_waiting_request_cannot_hold_the_lock_of_the_cdi_proxy() {
-    assertThat(Bulkhead.class.getDeclaredMethods())
-        .noneMatch(method -> Modifier.isSynchronized(method.getModifiers()));
+  void a_partnership_overtakes_a_flood_from_the_many_users_of_another() {
+    List<Permit> flood = many(100, user -> bulkhead.request("north", "user-" + user));
+
+    assertIsServedNext(bulkhead.request("south", "dan"), flood);
+  }
+
+  @Test
+  void a_signed_in_user_overtakes_an_anonymous_flood_at_their_partnership() {
+    List<Permit> flood = many(100, request -> bulkhead.request("north", ANONYMOUS));
+
+    assertIsServedNext(bulkhead.request("north", "ann"), flood);
+  }
+
+  @Test
+  void a_flood_gains_nothing_by_making_up_partnerships() {
+    List<Permit> flood = many(100, id -> bulkhead.request("made-up-" + id, "mallory"));
+
+    assertIsServedNext(bulkhead.request("north", "ann"), flood);
+  }
+
+  private void assertIsServedNext(Permit permit, List<Permit> flood) {
+    assertThat(permit.state()).isEqualTo(WAITING);
+    assertThat(bulkhead.waiting()).isEqualTo(QUEUE);
+    flood.get(0).release();
+    assertThat(permit.state()).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void a_full_queue_refuses_the_newest_request_without_waiting() {
+    List<Permit> permits = many(2 + QUEUE + 1, request -> bulkhead.request("north", "ann"));
+
+    assertThat(permits.get(2 + QUEUE).await(Duration.ofHours(1))).isFalse();
+    assertThat(permits).filteredOn(permit -> permit.state() == REFUSED).hasSize(1);
+    assertThat(bulkhead.refusals()).isEqualTo(1);
+  }
+
+  @Test
+  void a_request_that_waits_too_long_is_refused_and_takes_no_later_slot() {
+    List<Permit> permits = many(3, request -> bulkhead.request("north", "ann"));
+
+    assertThat(permits.get(2).await(Duration.ZERO)).isFalse();
+    permits.forEach(Permit::release);
+
+    assertThat(bulkhead.refusals()).isEqualTo(1);
+    assertThat(many(2, request -> bulkhead.request("north", "ann")))
+        .extracting(Permit::state)
+        .containsExactly(RUNNING, RUNNING);
+  }
+
+  @Test
+  void a_waiting_thread_is_woken_by_a_release() throws Exception {
+    List<Permit> permits = many(3, request -> bulkhead.request("north", "ann"));
+    FutureTask<Boolean> granted = new FutureTask<>(() -> permits.get(2).await(Duration.ofHours(1)));
+    new Thread(granted).start();
+
+    permits.get(0).release();
+
+    assertThat(granted.get()).isTrue();
   }
 }

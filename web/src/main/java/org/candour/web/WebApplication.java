@@ -6,6 +6,7 @@ import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
 import java.util.Set;
+import org.candour.http.AdmissionFilter;
 import org.candour.http.EndpointNameFilter;
 import org.candour.http.PublicUrl;
 import org.candour.http.ResourceScanner;
@@ -22,7 +23,10 @@ public class WebApplication extends Application {
   @Override
   public Set<Class<?>> getClasses() {
     return ResourceScanner.scan(
-        WebApplication.class, EndpointNameFilter.class, SecurityLogFilter.class);
+        WebApplication.class,
+        EndpointNameFilter.class,
+        AdmissionFilter.class,
+        SecurityLogFilter.class);
   }
 
   /**

@@ -37,6 +37,8 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.deploy.jobs.JobScheduler;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LastBackup;
+import org.candour.http.Bulkhead;
+import org.candour.http.Bulkheads;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,7 @@ public class PrometheusNodeMetrics {
   private final FileServicesCheckJob fileServices;
   private final SignInCheckJob signIn;
   private final JobScheduler jobs;
+  private final Bulkheads bulkheads;
   private final AssessmentCache assessments;
   private @Nullable HTTPServer server;
 
@@ -87,6 +90,7 @@ public class PrometheusNodeMetrics {
       EnvironmentChecks checks,
       FileServicesCheckJob fileServices,
       SignInCheckJob signIn,
+      Bulkheads bulkheads,
       JobScheduler jobs,
       ReferenceDataCache cache) {
     this.assessments = cache.assessments();
@@ -98,6 +102,7 @@ public class PrometheusNodeMetrics {
     this.checks = checks;
     this.fileServices = fileServices;
     this.signIn = signIn;
+    this.bulkheads = bulkheads;
   }
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
@@ -110,6 +115,7 @@ public class PrometheusNodeMetrics {
     }
     ALL.addHandler(counting);
     JvmMetrics.builder().register(registry);
+    registerBulkheadMetrics();
     registerDatabaseGauges();
     registerQueueGauges();
     registerNodeGauges();
@@ -142,6 +148,23 @@ public class PrometheusNodeMetrics {
     requests
         .labelValues(kind.label(), status / 100 + "xx")
         .observe(Unit.nanosToSeconds(taken.toNanos()));
+  }
+
+  private void registerBulkheadMetrics() {
+    Map<String, Bulkhead> queues = Map.of("read", bulkheads.reads(), "heavy", bulkheads.heavy());
+    gauge(
+        "candour_requests_waiting",
+        "Requests waiting for their turn.",
+        "queue",
+        callback -> queues.forEach((name, queue) -> callback.call(queue.waiting(), name)));
+    CounterWithCallback.builder()
+        .name("candour_requests_refused")
+        .help("Requests refused because they waited too long or the queue was full.")
+        .labelNames("queue")
+        .callback(
+            callback ->
+                queues.forEach((name, queue) -> callback.call((double) queue.refusals(), name)))
+        .register(registry);
   }
 
   private void registerDatabaseGauges() {

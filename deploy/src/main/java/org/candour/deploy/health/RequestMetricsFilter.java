@@ -29,7 +29,9 @@ public class RequestMetricsFilter implements Filter {
   private static final int CLIENT_ERROR = 400;
   private static final int SERVER_ERROR = 500;
 
-  /** Limit on logged client errors, so that repeated bad requests cannot flood the log. */
+  /**
+   * Limit on logged client errors and 503s, so that bad requests or overload cannot flood the log.
+   */
   private static final int LINES_A_MINUTE = 100;
 
   @Inject PrometheusNodeMetrics metrics;
@@ -83,7 +85,7 @@ public class RequestMetricsFilter implements Filter {
       Kind kind = Kind.of(asked);
       metrics.recordRequest(kind, status, taken);
       boolean shouldLog =
-          status >= SERVER_ERROR
+          (status >= SERVER_ERROR && status != HttpServletResponse.SC_SERVICE_UNAVAILABLE)
               || taken.compareTo(SLOW_THRESHOLD) > 0
               || (status >= CLIENT_ERROR && tryAcquireLogSlot());
       if (shouldLog && kind != Kind.HEALTH) { // probes run every few seconds

@@ -231,7 +231,7 @@ class LimitBenchmark {
     }
   }
 
-  /** Each request is either answered or, if it waited too long, refused with 429. */
+  /** Each request is either answered or, if it waited too long, refused. */
   private String atOnce(String path) throws Exception {
     List<Callable<Integer>> requests = new ArrayList<>();
     for (int i = 0; i < AT_ONCE; i++) {
@@ -243,7 +243,7 @@ class LimitBenchmark {
       statuses.add(response.get());
     }
     threads.shutdown();
-    assertThat(statuses).contains(200).isSubsetOf(200, 429);
+    assertThat(statuses).contains(200).isSubsetOf(200, 429, 503);
     return statuses.stream().filter(status -> status == 200).count() + " answered";
   }
 

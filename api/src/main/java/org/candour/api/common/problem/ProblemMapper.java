@@ -15,6 +15,7 @@ import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.common.store.files.FileStoreUnavailableException;
 import org.candour.domain.rule.Plural;
+import org.candour.http.OverloadedException;
 import org.candour.http.RequestId;
 import org.candour.http.SanitisedException;
 
@@ -44,6 +45,9 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
   private static Optional<Response> mapSingle(Throwable thrown) {
     if (thrown instanceof ProblemException stopped) {
       return Optional.of(stopped.toResponse());
+    }
+    if (thrown instanceof OverloadedException) {
+      return Optional.of(busy());
     }
     if (thrown instanceof InvalidRequestException invalid) {
       return Optional.of(
@@ -83,6 +87,14 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     return web.getResponse().getStatusInfo().getFamily() == Response.Status.Family.CLIENT_ERROR
         ? Optional.of(respondWith(Problems.forStatus(web.getResponse().getStatus())))
         : Optional.empty();
+  }
+
+  private static Response busy() {
+    return Problems.toResponse(
+            Problem.of(
+                ProblemType.AWAY, "The service is busy. Send the request again in a few seconds."))
+        .header(HttpHeaders.RETRY_AFTER, OverloadedException.RETRY_SECONDS)
+        .build();
   }
 
   private static Response databaseUnavailable() {

@@ -88,7 +88,7 @@ public enum ProblemType {
   AWAY(
       503,
       "The service is temporarily unavailable",
-      "The database or file store is unavailable or busy. Try again after the number of seconds in the"
+      "The service is busy, or its database or file store is unavailable. Try again after the number of seconds in the"
           + " “Retry-After” header. The request may or may not have been recorded. If it had an"
           + " idempotency key, it is safe to send again and will be recorded only once."),
   FAILED(

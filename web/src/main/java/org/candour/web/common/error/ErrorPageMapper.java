@@ -16,6 +16,7 @@ import java.util.logging.Logger;
 import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.common.store.files.FileStoreUnavailableException;
+import org.candour.http.OverloadedException;
 import org.candour.http.SanitisedException;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -46,6 +47,11 @@ public class ErrorPageMapper implements ExceptionMapper<Throwable> {
     if (failure instanceof WebApplicationException known
         && known.getResponse().getStatus() < SERVER_ERROR) {
       return mapClientError(known.getResponse());
+    }
+    if (failure instanceof OverloadedException) {
+      return Response.fromResponse(page(ProblemPage.busy()))
+          .header(HttpHeaders.RETRY_AFTER, OverloadedException.RETRY_SECONDS)
+          .build();
     }
     if (unavailable(failure) || FileStoreUnavailableException.caused(failure)) {
       LOG.warning("Database or file store unavailable or timed out");

@@ -73,6 +73,16 @@ public record ProblemPage(
             "If the problem continues, contact support."));
   }
 
+  /** The 503 page for a read that the node is too busy to serve. */
+  static ProblemPage busy() {
+    return new ProblemPage(
+        503,
+        "The service is busy",
+        List.of(
+            "Wait a few seconds, then reload this page. Your saved work is safe.",
+            "If you have a form open in another window, you can still send it."));
+  }
+
   /** The 503 page shown when the database is unavailable. */
   static ProblemPage databaseUnavailable() {
     return new ProblemPage(
