@@ -3,65 +3,78 @@ package org.candour.deploy.benchmark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.candour.application.people.auth.SessionLimits;
-import org.candour.application.people.auth.SessionService;
+import org.assertj.core.api.SoftAssertions;
+import org.candour.deploy.benchmark.LoadResult.Reading;
 import org.candour.deploy.benchmark.SimulatedPageUser.Sample;
-import org.candour.deploy.launch.DemoSignInClient;
-import org.candour.persistence.CloseableStore;
+import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.function.Executable;
 
 /**
- * Runs the design load: signed-in users of many partnerships each act every ten seconds, while one
- * more builds packs and imports history. Any error fails the run. Run by {@code deploy/measure
- * load}.
+ * Runs the design load: signed-in users of many partnerships each act every ten seconds, while
+ * reminders run and one more partnership builds packs and imports history. Each stage prints its
+ * results, and failures are reported together at the end. Run by {@code deploy/measure load}.
  */
 @DisplayName("Benchmark of the design load")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class DesignLoadBenchmark {
+  private static final List<String> STAGES = List.of("required", "aim", "overload", "baseline");
   private static final Duration EVERY = Duration.ofSeconds(10);
-  private static final int TARGET_MILLIS = 300;
+  private static final double TARGET_MILLIS = 500;
+  private static final double LONGEST_READ_MILLIS = 6_000;
+  private static final double LONGEST_JOB_WAIT_SECONDS = 60;
 
-  /** A partnership's first user is in the business unit, and the others take these in turn. */
-  private static final List<String> PARTNERS = List.of("tom-ferris", "imran-qureshi", "priya-nair");
+  /** How long the load continues after the last stage, if reminders have not finished. */
+  private static final Duration LONGEST_SWEEP = Duration.ofMinutes(10);
 
   private final int partnerships = HostedService.size("partnerships", 300);
   private final int cases = HostedService.size("cases", 150_000);
-  private final int users = HostedService.size("users", 500);
-  private final int seconds = HostedService.size("duration", 120);
-  private final int warmUp = HostedService.size("warmup", 300);
+  private final int users = HostedService.size("users", 300);
+  private final int aimUsers = users * 5 / 3;
+  private final Duration duration = Duration.ofSeconds(HostedService.size("duration", 120));
+  private final Duration warmUp = Duration.ofSeconds(HostedService.size("warmup", 240));
+  private final Set<String> stages =
+      Set.of(System.getProperty("candour.measure.stages", String.join(",", STAGES)).split(","));
+  private final SoftAssertions softly = new SoftAssertions();
   private final long began = System.nanoTime();
 
   @Test
-  void users_act_while_one_partnership_builds_packs_and_imports() throws Exception {
+  void users_act_during_reminders_packs_and_imports() throws Exception {
+    assertThat(stages).as("STAGES").isSubsetOf(STAGES);
     Path home = filledHome();
-    try (HostedService service = HostedService.start(home)) {
-      progress("started");
-      // as a production database would be sized; the embedded one is sized for the demo
-      assertThat(service.query("set global innodb_buffer_pool_size = 2147483648")).isEmpty();
-      BusyPartnership busy =
-          new BusyPartnership(service.running().door(), service.running().manager());
-      List<SimulatedPageUser> signedIn = signIn(service);
-      service.awaitFirstHeads();
-      progress("signed in, and every tree head signed");
-      run(service, busy, signedIn);
+    if (!stages.equals(Set.of("baseline"))) {
+      attempt(() -> measureThisBuild(home));
+    }
+    if (stages.contains("baseline")) {
+      attempt(() -> measureBaseline(home));
+    }
+    progress("finished");
+    softly.assertAll();
+  }
+
+  /** Records a failure and carries on, so that the later stages of a long run are not lost. */
+  private void attempt(Executable stage) {
+    try {
+      stage.execute();
+    } catch (Throwable failure) {
+      progress("FAILED: " + failure);
+      softly.fail("A stage did not finish", failure);
     }
   }
 
@@ -79,141 +92,256 @@ class DesignLoadBenchmark {
     return kept.isPresent() ? Files.move(home, kept.get()) : home;
   }
 
+  private void measureThisBuild(Path home) throws Exception {
+    Path dist = Path.of(System.getProperty("candour.test.dist"));
+    try (LoadedNode node = LoadedNode.start(dist, home, JobWatcher.REMINDERS_LEASE, warmUp)) {
+      prepare(node, "this build");
+      Instant remindersBegan;
+      FutureTask<Duration> email = new FutureTask<>(node.jobs()::timeAnEmail);
+      try (LoadGenerator load = startLoad(node)) {
+        LoadResult alone = warmUp(node, load);
+        Files.writeString(costFile(home), Double.toString(alone.millisPerRequest()));
+        remindersBegan = startOtherWork(node, JobWatcher.REMINDERS_LEASE);
+        new Thread(email).start();
+        if (stages.contains("required")) {
+          required(node, load);
+        }
+        softly
+            .assertThat(load.stop().stream().flatMap(sample -> sample.error().stream()).limit(10))
+            .as("errors since the start, including the warm-up")
+            .isEmpty();
+      }
+      if (stages.contains("aim")) {
+        attempt(() -> aim(node));
+      }
+      if (stages.contains("overload")) {
+        attempt(() -> overload(node));
+      }
+      attempt(() -> checkJobs(node, remindersBegan));
+      attempt(() -> checkWaits(node, email));
+    }
+  }
+
+  private void prepare(LoadedNode node, String build) throws Exception {
+    HostedService service = node.service();
+    progress(
+        "%s started in %d s, with %s partnerships and %s cases; its clock shows %s"
+            .formatted(
+                build,
+                service.startTime().toSeconds(),
+                service.query("select count(*) from partnership"),
+                service.query("select count(*) from review_case where not matter"),
+                service.now()));
+    node.prepare(aimUsers, partnerships);
+    progress("signed in, and every tree head signed");
+  }
+
+  private LoadGenerator startLoad(LoadedNode node) {
+    return new LoadGenerator(node.users(users), EVERY, warmUp.dividedBy(2));
+  }
+
+  /**
+   * Returns the last quarter of the warm-up, which gives the cost of requests alone. Later figures
+   * include packs, which use whatever processor time is free.
+   */
+  private LoadResult warmUp(LoadedNode node, LoadGenerator load) throws Exception {
+    Reading start = node.read();
+    sleep(warmUp.multipliedBy(3).dividedBy(4));
+    node.jobs().pauseSweeps();
+    Reading from = node.read();
+    LoadResult cold = new LoadResult(start, from, load.samples());
+    progress(
+        "warming up: p95 %.0f ms and %d reads refused so far"
+            .formatted(cold.p95(), cold.refusals()));
+    sleep(warmUp.dividedBy(4));
+    LoadResult alone = new LoadResult(from, node.read(), load.samples());
+    alone.print(users + " users alone, at the end of the warm-up");
+    return alone;
+  }
+
+  private Instant startOtherWork(LoadedNode node, String remindersLease) throws Exception {
+    Instant remindersBegan = node.jobs().startReminders(remindersLease);
+    node.busy().start();
+    progress("reminders, packs and imports have begun");
+    return remindersBegan;
+  }
+
+  /** Lets the load run for this long, and stops it. */
+  private static LoadResult measure(LoadedNode node, LoadGenerator load, Duration length)
+      throws Exception {
+    Reading from = node.read();
+    sleep(length);
+    return new LoadResult(from, node.read(), load.stop());
+  }
+
+  private void required(LoadedNode node, LoadGenerator load) throws Exception {
+    LoadResult result = measure(node, load, duration);
+    result.print(users + " users, with reminders, packs and imports");
+    System.out.println(
+        CacheUse.of(result.to().metrics()).describeSince(CacheUse.of(result.from().metrics())));
+    printVerdict("requirement", result);
+    progress("reminders have reached " + node.jobs().partnershipsVisited() + " partnerships");
+    softly.assertThat(result.p95()).as("p95 of %d users", users).isLessThan(TARGET_MILLIS);
+    softly.assertThat(result.refusals()).as("reads refused to %d users", users).isZero();
+  }
+
+  private void aim(LoadedNode node) throws Exception {
+    try (LoadGenerator load = new LoadGenerator(node.users(aimUsers), EVERY, Duration.ZERO)) {
+      sleep(duration.dividedBy(6)); // the added users have other roles, whose code is still cold
+      LoadResult result = measure(node, load, duration.dividedBy(2));
+      result.print(aimUsers + " users, with packs and imports");
+      printVerdict("aim", result);
+      progress("reminders have reached " + node.jobs().partnershipsVisited() + " partnerships");
+      softly.assertThat(result.errors()).as("errors of %d users", aimUsers).isEmpty();
+    }
+  }
+
+  private static void printVerdict(String goal, LoadResult result) {
+    boolean met =
+        result.p95() < TARGET_MILLIS && result.refusals() == 0 && result.errors().isEmpty();
+    System.out.printf(
+        "the %s of a p95 under %.0f ms, with nothing refused and no errors, is %s%n",
+        goal, TARGET_MILLIS, met ? "met" : "MISSED");
+  }
+
+  /** Doubles the rate of the aim, and then returns to the required load. */
+  private void overload(LoadedNode node) throws Exception {
+    List<SimulatedPageUser> all = node.users(aimUsers);
+    all.forEach(SimulatedPageUser::forgetSaves);
+    Reading from = node.read();
+    try (LoadGenerator load = new LoadGenerator(all, EVERY.dividedBy(2), Duration.ZERO)) {
+      double slowestProbe = probeHealth(node.service().running().service(), duration.dividedBy(4));
+      LoadResult result = new LoadResult(from, node.read(), load.stop());
+      result.print("overload");
+      double slowestRead =
+          result.samples().stream()
+              .filter(sample -> !sample.action().equals(SimulatedPageUser.SAVE))
+              .mapToDouble(Sample::millis)
+              .max()
+              .orElseThrow();
+      System.out.printf(
+          "slowest read %.0f ms; slowest health check with metrics %.0f ms%s%n",
+          slowestRead,
+          slowestProbe,
+          result.refusals() == 0 ? "; the node carried this load without refusing a read" : "");
+      softly.assertThat(result.errors()).as("errors and refused saves in overload").isEmpty();
+      softly.assertThat(slowestRead).as("slowest read").isLessThan(LONGEST_READ_MILLIS);
+      softly.assertThat(slowestProbe).as("slowest health check").isLessThan(LONGEST_READ_MILLIS);
+    }
+    try (LoadGenerator load = new LoadGenerator(node.users(users), EVERY, Duration.ZERO)) {
+      LoadResult result = measure(node, load, duration.dividedBy(6));
+      result.print(users + " users, straight after the overload");
+      softly.assertThat(result.errors()).as("errors after the overload").isEmpty();
+      softly.assertThat(result.refusals()).as("reads refused after the overload").isZero();
+    }
+    List<String> lost = new ArrayList<>();
+    for (SimulatedPageUser user : all) {
+      lost.addAll(user.lostSaves());
+    }
+    progress(
+        "%d of %d saves during and after the overload were lost"
+            .formatted(lost.size(), all.stream().mapToInt(SimulatedPageUser::saves).sum()));
+    softly.assertThat(lost).as("lost saves").isEmpty();
+  }
+
+  /** Asks for readiness and metrics once a second, and returns the slowest time in milliseconds. */
+  private double probeHealth(RunningService service, Duration length) throws Exception {
+    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    HttpRequest ready = HttpRequest.newBuilder(service.baseUrl().resolve("/health/ready")).build();
+    long until = System.nanoTime() + length.toNanos();
+    long slowest = 0;
+    for (long asked = System.nanoTime(); asked < until; asked = System.nanoTime()) {
+      int status = http.send(ready, BodyHandlers.discarding()).statusCode();
+      softly.assertThat(status).as("readiness in overload").isEqualTo(200);
+      softly
+          .assertThat(ScrapedMetrics.of(service).byLabel("candour_requests_waiting"))
+          .isNotEmpty();
+      slowest = Math.max(slowest, System.nanoTime() - asked);
+      sleep(Duration.ofSeconds(1));
+    }
+    return slowest / 1e6;
+  }
+
+  /** Keeps the required load going until reminders have finished and heads have been signed. */
+  private void checkJobs(LoadedNode node, Instant remindersBegan) throws Exception {
+    JobWatcher jobs = node.jobs();
+    long deadline = System.nanoTime() + LONGEST_SWEEP.toNanos();
+    try (LoadGenerator load = new LoadGenerator(node.users(users), EVERY, Duration.ZERO)) {
+      while (jobs.partnershipsVisited() < partnerships && System.nanoTime() < deadline) {
+        sleep(Duration.ofSeconds(2));
+      }
+      Instant signedBy = remindersBegan.plus(jobs.signingInterval()).plusSeconds(60);
+      while (jobs.headsSignedSince(remindersBegan) == 0
+          && node.service().now().isBefore(signedBy)) {
+        sleep(Duration.ofSeconds(2));
+      }
+      load.stop();
+    }
+    int heads = jobs.headsSignedSince(remindersBegan);
+    System.out.printf(
+        "%nreminders visited %d partnerships in %s s, and were queued in %d; %d tree heads signed%n",
+        jobs.partnershipsVisited(), jobs.sweepSeconds(), jobs.partnershipsReminded(), heads);
+    softly.assertThat(jobs.partnershipsVisited()).as("visited").isEqualTo(partnerships);
+    softly.assertThat(jobs.partnershipsReminded()).as("reminded").isEqualTo(partnerships);
+    softly.assertThat(heads).as("tree heads signed during the load").isPositive();
+  }
+
+  private void checkWaits(LoadedNode node, FutureTask<Duration> email) throws Exception {
+    Map<String, Double> waits = node.jobs().longestWaits();
+    System.out.println("longest wait of each job, in seconds: " + waits);
+    softly.assertThat(waits).containsKeys("mail", "reminders", "pack-build", "tree-head-signing");
+    waits.forEach(
+        (job, wait) -> softly.assertThat(wait).as(job).isLessThan(LONGEST_JOB_WAIT_SECONDS));
+
+    BusyPartnership busy = node.busy();
+    System.out.println(busy.describe());
+    softly.assertThat(busy.errors()).as("errors of packs and imports").isEmpty();
+    softly
+        .assertThat(busy.longestPackWait())
+        .as("wait of a pack")
+        .isPositive()
+        .isLessThan(LONGEST_JOB_WAIT_SECONDS);
+
+    double seconds = email.get().toMillis() / 1e3;
+    System.out.printf("an email queued as reminders began was sent after %.0f s%n", seconds);
+    softly.assertThat(seconds).as("email").isLessThan(LONGEST_JOB_WAIT_SECONDS);
+  }
+
+  /** Gives the previous release the same warm-up and load. Nothing is required of it. */
+  private void measureBaseline(Path home) throws Exception {
+    Path dist = Path.of(System.getProperty("candour.test.before"));
+    String lease = JobWatcher.RELEASED_REMINDERS_LEASE;
+    try (LoadedNode node = LoadedNode.start(dist, home, lease, warmUp)) {
+      prepare(node, "the previous release");
+      try (LoadGenerator load = startLoad(node)) {
+        double theirs = warmUp(node, load).millisPerRequest();
+        if (Files.exists(costFile(home))) {
+          double ours = Double.parseDouble(Files.readString(costFile(home)));
+          System.out.printf(
+              Locale.UK,
+              "processor time a request: %.1f ms against the previous release's %.1f, a ratio of %.2f%n",
+              ours,
+              theirs,
+              ours / theirs);
+        }
+        startOtherWork(node, lease);
+        measure(node, load, duration.dividedBy(2))
+            .print("the previous release, " + users + " users, with reminders, packs and imports");
+        System.out.println(node.busy().describe());
+      }
+    }
+  }
+
+  /** Kept with the data, so that the baseline can be measured in a later run. */
+  private static Path costFile(Path home) {
+    return home.resolve("benchmark-millis-per-request.txt");
+  }
+
+  private static void sleep(Duration length) throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(length.toNanos());
+  }
+
   private void progress(String what) {
     System.out.printf("%4d s: %s%n", Duration.ofNanos(System.nanoTime() - began).toSeconds(), what);
-  }
-
-  /** Begins the sessions in the database, because the demo signs in only its own users. */
-  private List<SimulatedPageUser> signIn(HostedService service) {
-    String references =
-        "select reference from review_case where partnership = '%s' and not matter and status "
-            .formatted(PartnershipCopier.partnership(1).value());
-    List<String> open = service.query(references + "= 'open'").lines().toList();
-    // four in five of the cases that the business unit opens are open ones
-    List<String> opened = new ArrayList<>(open);
-    opened.addAll(
-        service.query(references + "<> 'open' limit " + open.size() / 4).lines().toList());
-    DemoSignInClient door = service.running().door();
-    // without a thread pool, whose hand-overs would take CPU time from the service
-    HttpClient http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .executor(Runnable::run)
-            .build();
-    List<SimulatedPageUser> all = new ArrayList<>();
-    try (CloseableStore store = service.running().openStore()) {
-      Duration day = Duration.ofDays(1);
-      SessionService sessions =
-          new SessionService(
-              store, InstantSource.system(), new SessionLimits(day, day, Duration.ZERO, day));
-      for (int user = 0; user < users; user++) {
-        int copy = user % partnerships + 1;
-        boolean unit = user < partnerships;
-        String name = unit ? SmallHeapService.MANAGER.id() : PARTNERS.get(user % PARTNERS.size());
-        String session =
-            sessions.begin(PartnershipCopier.person(name, copy), Optional.empty()).value();
-        all.add(
-            new SimulatedPageUser(
-                PageClient.of(door, session).using(http),
-                PartnershipCopier.partnership(copy),
-                unit ? opened : List.of(),
-                unit ? open : List.of(),
-                user * 7_919L));
-      }
-    }
-    Collections.shuffle(all, new Random(1));
-    return all;
-  }
-
-  private void run(HostedService service, BusyPartnership busy, List<SimulatedPageUser> signedIn)
-      throws Exception {
-    long start = System.nanoTime();
-    long from = start + TimeUnit.SECONDS.toNanos(warmUp);
-    long until = from + TimeUnit.SECONDS.toNanos(seconds);
-    ExecutorService threads = Executors.newCachedThreadPool();
-    try {
-      List<Future<List<Sample>>> acting = new ArrayList<>();
-      Random random = new Random(1);
-      for (int user = 0; user < users; user++) {
-        // users arrive during the first half of the warm-up, each at a random moment of a cycle
-        long cycles = (from - start) / 2 * user / users / EVERY.toNanos();
-        long first = start + cycles * EVERY.toNanos() + random.nextLong(EVERY.toNanos());
-        SimulatedPageUser next = signedIn.get(user);
-        acting.add(threads.submit(() -> next.act(first, EVERY, until)));
-      }
-      TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
-      HostedService.Usage before = service.usage();
-      CacheUse cacheBefore = CacheUse.of(service.running().service());
-      int logStart = Files.readString(service.running().gcLog()).length();
-      Future<List<Double>> packs = threads.submit(() -> busy.buildPacks(until));
-      Future<List<Double>> imports = threads.submit(() -> busy.importHistory(until));
-      List<Sample> samples = new ArrayList<>();
-      for (Future<List<Sample>> user : acting) {
-        samples.addAll(user.get());
-      }
-      HostedService.Usage used = service.usage().since(before);
-      // an overloaded service is still responding after the measured period
-      double elapsed = (System.nanoTime() - from) / 1e9;
-      System.out.printf(
-          Locale.UK,
-          "%s partnerships, %s cases, %d users, %d s after a warm-up of %d s; load average %.1f%n"
-              + "CPU: service %.0f%% of a core, database %.0f%%; %s%n",
-          service.query("select count(*) from partnership"),
-          service.query("select count(*) from review_case where not matter"),
-          users,
-          seconds,
-          warmUp,
-          HostedService.loadAverage(),
-          100 * used.service() / elapsed,
-          100 * used.database() / elapsed,
-          LoadProbe.heap(Files.readString(service.running().gcLog()).substring(logStart)));
-      System.out.println(CacheUse.of(service.running().service()).describeSince(cacheBefore));
-      report(samples, from);
-      print("packs", packs.get());
-      print("imports of " + BusyPartnership.ROWS + " reviews", imports.get());
-      assertThat(samples.stream().flatMap(sample -> sample.error().stream()).limit(10)).isEmpty();
-    } finally {
-      threads.shutdownNow();
-    }
-  }
-
-  private static void report(List<Sample> all, long from) {
-    List<Sample> measured = all.stream().filter(sample -> sample.due() >= from).toList();
-    System.out.printf(
-        "%-24s %8s %8s %8s %8s %8s%n", "ms", "actions", "median", "p95", "slowest", "errors");
-    measured.stream()
-        .collect(Collectors.groupingBy(Sample::action, TreeMap::new, Collectors.toList()))
-        .forEach(DesignLoadBenchmark::row);
-    row("(warm-up)", all.stream().filter(sample -> sample.due() < from).toList());
-    row("all", measured);
-    System.out.printf(
-        "the target of %d ms at p95 is %s%n",
-        TARGET_MILLIS, percentile(measured, 95) < TARGET_MILLIS ? "met" : "MISSED");
-  }
-
-  private static void row(String action, List<Sample> samples) {
-    System.out.printf(
-        Locale.UK,
-        "%-24s %8d %8.0f %8.0f %8.0f %8d%n",
-        action,
-        samples.size(),
-        percentile(samples, 50),
-        percentile(samples, 95),
-        percentile(samples, 100),
-        samples.stream().filter(sample -> sample.error().isPresent()).count());
-  }
-
-  private static double percentile(List<Sample> samples, int percent) {
-    double[] sorted = samples.stream().mapToDouble(Sample::millis).sorted().toArray();
-    return sorted.length == 0 ? Double.NaN : sorted[(sorted.length * percent + 99) / 100 - 1];
-  }
-
-  private static void print(String what, List<Double> seconds) {
-    System.out.printf(
-        Locale.UK,
-        "%d %s, median %.1f s%n",
-        seconds.size(),
-        what,
-        Throughput.median(seconds.stream().mapToDouble(Double::doubleValue).toArray()));
   }
 }

@@ -10,7 +10,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +28,8 @@ import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
-import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.launch.TestClock;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.CloseableStore;
@@ -39,8 +39,12 @@ import org.candour.proof.ByteString;
 /**
  * The demo with added partnerships, started as the systemd unit starts it and with every job
  * enabled. Each added partnership has a framework text of its own.
+ *
+ * @param startTime from starting the process until it served its first page
  */
-record HostedService(SmallHeapService running, GreenMail mailServer) implements AutoCloseable {
+record HostedService(
+    SmallHeapService running, GreenMail mailServer, DataClock clock, Duration startTime)
+    implements AutoCloseable {
   /** The partnerships that the demo itself opens. */
   static final int DEMO_PARTNERSHIPS = 6;
 
@@ -58,9 +62,7 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
   /** Returns a data directory that holds the demo and one referral that went no further. */
   static Path demo() throws Exception {
     Path home = Path.of("target/it", "measure-home-" + UUID.randomUUID());
-    // on the system clock, like the measured service, to which the tests' clock may be the future
-    try (RunningService service =
-        RunningService.start(home, RunningService.freePort(), Map.of(), JavaCommand.FAST_STARTUP)) {
+    try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
       DemoSignInClient door = DemoSignInClient.of(HttpClient.newHttpClient(), service.baseUrl());
       TestApiClient unit = api(door, SmallHeapService.MANAGER);
       String cases = "/partnerships/" + MODEL.value() + "/cases";
@@ -101,8 +103,7 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
           StandaloneStoreFactory.open(owner.url(), owner.user(), owner.password(), 1)) {
         // do the jobs' work once, so that the copies start without a backlog
         Casework casework =
-            new Casework(
-                store, new ReferenceDataCache(new YamlPolicyTexts()), InstantSource.system());
+            new Casework(store, new ReferenceDataCache(new YamlPolicyTexts()), TestClock.source());
         casework.partnerships().backfillSummaries(MODEL);
         casework.mail().updateInvitations(MODEL);
         new PartnershipCopier(owner).copy(copies, casesEach);
@@ -137,43 +138,70 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
         });
   }
 
+  /** Executes statements in the database of a stopped demo, until one fails. */
+  @SuppressWarnings("try") // the client reaches the database through its socket
+  static void whileStopped(Path folder, String... statements) throws Exception {
+    Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb");
+    try (DataDirectory home = DataDirectory.acquire(folder);
+        EmbeddedDatabase database = EmbeddedDatabase.start(programs, home)) {
+      System.out.print(
+          new DatabaseClient(folder).query("use candour; " + String.join("; ", statements)));
+    }
+  }
+
   static HostedService start(Path home) throws Exception {
+    return start(Path.of(System.getProperty("candour.test.dist")), home, Map.of());
+  }
+
+  /** Starts the build in this dist directory, with these settings as well. */
+  static HostedService start(Path dist, Path home, Map<String, String> settings) throws Exception {
     MAIL_LOG.setLevel(Level.WARNING);
     GreenMail mailServer =
         new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
     mailServer.start();
     int port = RunningService.freePort();
     Path gcLog = home.resolveSibling(home.getFileName() + "-gc.log");
+    DataClock clock = DataClock.resume(home);
+    Map<String, String> environment = new HashMap<>(settings);
+    environment.put("CANDOUR_DEMONSTRATION_CLOCK_OFFSET", clock.offset().toString());
+    environment.putAll(
+        Map.of(
+            "CANDOUR_METRICS_PORT",
+            Integer.toString(RunningService.freePort()),
+            "CANDOUR_MAIL_HOST",
+            "127.0.0.1",
+            "CANDOUR_MAIL_PORT",
+            Integer.toString(mailServer.getSmtp().getPort()),
+            "CANDOUR_MAIL_ENCRYPTION",
+            "none",
+            // a kept data directory may need a migration, and its copied journals do not verify
+            "CANDOUR_BACKUPS_BEFORE_UPGRADE",
+            "0",
+            "CANDOUR_MAIL_FROM",
+            "candour@example.org",
+            "CANDOUR_ADDRESS_PUBLIC",
+            "http://127.0.0.1:" + port));
+    long launched = System.nanoTime();
     RunningService service =
         RunningService.start(
-            home,
-            port,
-            Map.of(
-                "CANDOUR_METRICS_PORT",
-                Integer.toString(RunningService.freePort()),
-                "CANDOUR_MAIL_HOST",
-                "127.0.0.1",
-                "CANDOUR_MAIL_PORT",
-                Integer.toString(mailServer.getSmtp().getPort()),
-                "CANDOUR_MAIL_ENCRYPTION",
-                "none",
-                // a kept data directory may need a migration, and its copied journals do not verify
-                "CANDOUR_BACKUPS_BEFORE_UPGRADE",
-                "0",
-                "CANDOUR_MAIL_FROM",
-                "candour@example.org",
-                "CANDOUR_ADDRESS_PUBLIC",
-                "http://127.0.0.1:" + port),
-            ProductionOptions.read("-Xlog:gc:file=" + gcLog));
+            dist, home, port, environment, ProductionOptions.read("-Xlog:gc:file=" + gcLog));
+    Duration startTime = Duration.ofNanos(System.nanoTime() - launched);
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
       return new HostedService(
           new SmallHeapService(service, DemoSignInClient.of(http, service.baseUrl()), gcLog),
-          mailServer);
+          mailServer,
+          clock,
+          startTime);
     } catch (IOException | InterruptedException | RuntimeException e) {
       service.close();
       throw e;
     }
+  }
+
+  /** Returns the time by the service's clock. */
+  Instant now() {
+    return clock.source().instant();
   }
 
   String query(String sql) {
@@ -231,8 +259,9 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     running.close();
     mailServer.stop();
+    clock.pause();
   }
 }

@@ -15,6 +15,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +27,7 @@ record PageClient(HttpClient http, URI service, String cookies, String formToken
   private static final Pattern FORM = Pattern.compile("(?s)<form\\b.*?</form>");
   private static final Pattern HIDDEN =
       Pattern.compile("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"");
+  private static final int MAX_TRIES = 10;
   private static final String BOUNDARY = "a-form-with-a-file";
 
   static PageClient of(DemoSignInClient door, DemoSignInClient.Person person)
@@ -50,12 +53,37 @@ record PageClient(HttpClient http, URI service, String cookies, String formToken
   }
 
   String page(String path) throws IOException, InterruptedException {
-    return expect(http.send(request(path).build(), BodyHandlers.ofString()), 200).body();
+    return patiently(path, BodyHandlers.ofString());
+  }
+
+  /** Tries again a few times if the service asks for that, as a user would. */
+  private <T> T patiently(String path, HttpResponse.BodyHandler<T> body)
+      throws IOException, InterruptedException {
+    HttpResponse<T> answer = http.send(request(path).build(), body);
+    for (int tries = 1; tries < MAX_TRIES && retryAfter(answer).isPresent(); tries++) {
+      TimeUnit.SECONDS.sleep(retryAfter(answer).getAsLong());
+      answer = http.send(request(path).build(), body);
+    }
+    return expect(answer, 200).body();
+  }
+
+  private static OptionalLong retryAfter(HttpResponse<?> answer) {
+    return answer.statusCode() == 503
+        ? answer.headers().firstValueAsLong("Retry-After")
+        : OptionalLong.empty();
+  }
+
+  /** Thrown when an overloaded service refuses a read in the proper way. */
+  static final class BusyException extends IOException {
+    private static final long serialVersionUID = 1;
   }
 
   /** Returns a page after any redirects, unless one leads to signing in. */
   String follow(String path) throws IOException, InterruptedException {
     HttpResponse<String> answer = http.send(request(path).build(), BodyHandlers.ofString());
+    if (retryAfter(answer).isPresent() && answer.body().contains("The service is busy")) {
+      throw new BusyException();
+    }
     String location = answer.headers().firstValue("Location").orElse("");
     return location.contains("/p/") && !location.contains("sign-in")
         ? follow(location)
@@ -67,7 +95,7 @@ record PageClient(HttpClient http, URI service, String cookies, String formToken
   }
 
   InputStream file(String path) throws IOException, InterruptedException {
-    return expect(http.send(request(path).build(), BodyHandlers.ofInputStream()), 200).body();
+    return patiently(path, BodyHandlers.ofInputStream());
   }
 
   /** Returns the target of the first link on the page that matches the pattern. */

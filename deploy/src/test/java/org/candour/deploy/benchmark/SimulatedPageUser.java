@@ -1,6 +1,6 @@
 package org.candour.deploy.benchmark;
 
-import java.time.Duration;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jsoup.Jsoup;
@@ -19,18 +18,27 @@ import org.jsoup.Jsoup;
  * else opens a case.
  */
 final class SimulatedPageUser {
+  static final String SAVE = "save and show the case";
+
   private static final String MIX = "hhhhhcccccclwmaoysee";
   private static final Pattern CASE_LINK = Pattern.compile("/cases/([A-Z][A-Z0-9-]+)");
   private static final String NAME = "fact-subject-name";
 
-  /** One action. Its time includes any redirect, and any delay after it was due to start. */
-  record Sample(String action, long due, double millis, Optional<String> error) {}
+  /**
+   * One action. Its time includes any redirect, and any delay after it was due to start.
+   *
+   * @param refused whether a read got the page that says that the service is busy
+   */
+  record Sample(String action, long due, double millis, boolean refused, Optional<String> error) {}
 
   private final PageClient client;
   private final String base;
   private final List<String> editable;
   private final List<String> cases;
   private final Random random;
+
+  /** The last name that the service acknowledged, by the path of its form. */
+  private final Map<String, String> saved = new LinkedHashMap<>();
 
   /**
    * Creates a user.
@@ -51,19 +59,35 @@ final class SimulatedPageUser {
     this.random = new Random(seed);
   }
 
-  /** Acts at a fixed rate, however slow the responses are. Times are in {@link System#nanoTime}. */
-  List<Sample> act(long first, Duration every, long until) throws InterruptedException {
+  /** Performs the next action, which was due at this {@link System#nanoTime}. */
+  List<Sample> act(long due) {
     List<Sample> samples = new ArrayList<>();
-    for (long due = first; due < until; due += every.toNanos()) {
-      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-      char action = cases.isEmpty() ? 'h' : MIX.charAt(random.nextInt(MIX.length()));
-      if (action == 'e' && !editable.isEmpty()) {
-        edit(due, samples);
-      } else {
-        open(action, due, samples);
-      }
+    char action = cases.isEmpty() ? 'h' : MIX.charAt(random.nextInt(MIX.length()));
+    if (action == 'e' && !editable.isEmpty()) {
+      edit(due, samples);
+    } else {
+      open(action, due, samples);
     }
     return samples;
+  }
+
+  void forgetSaves() {
+    saved.clear();
+  }
+
+  int saves() {
+    return saved.size();
+  }
+
+  /** Returns the forms that no longer show what this user last saved in them. */
+  List<String> lostSaves() throws IOException, InterruptedException {
+    List<String> lost = new ArrayList<>();
+    for (Map.Entry<String, String> save : saved.entrySet()) {
+      if (!client.page(save.getKey()).contains(save.getValue())) {
+        lost.add(save.getKey());
+      }
+    }
+    return lost;
   }
 
   private void open(char action, long due, List<Sample> samples) {
@@ -99,15 +123,20 @@ final class SimulatedPageUser {
 
   private void edit(long due, List<Sample> samples) {
     String path = base + "/cases/" + any(editable) + "/facts";
-    time("case details form", due, samples, () -> client.page(path))
+    time("case details form", due, samples, () -> client.follow(path))
         .map(this::changedForm)
-        .ifPresent(
-            fields ->
-                time(
-                    "save and show the case",
-                    System.nanoTime(),
-                    samples,
-                    () -> client.follow(client.send(path, fields))));
+        .ifPresent(fields -> time(SAVE, System.nanoTime(), samples, () -> save(path, fields)));
+  }
+
+  private String save(String path, Map<String, String> fields)
+      throws IOException, InterruptedException {
+    String next = client.send(path, fields);
+    saved.put(path, fields.get(NAME));
+    try {
+      return client.follow(next);
+    } catch (PageClient.BusyException refused) {
+      throw new IllegalStateException("The page after a save was refused: " + next, refused);
+    }
   }
 
   private Map<String, String> changedForm(String html) {
@@ -131,12 +160,15 @@ final class SimulatedPageUser {
       String action, long due, List<Sample> samples, Callable<String> request) {
     Optional<String> html = Optional.empty();
     Optional<String> error = Optional.empty();
+    boolean refused = false;
     try {
       html = Optional.of(request.call());
+    } catch (PageClient.BusyException e) {
+      refused = true;
     } catch (Exception e) {
       error = Optional.of(e.toString().lines().findFirst().orElseThrow());
     }
-    samples.add(new Sample(action, due, (System.nanoTime() - due) / 1e6, error));
+    samples.add(new Sample(action, due, (System.nanoTime() - due) / 1e6, refused, error));
     return html;
   }
 }
