@@ -127,7 +127,8 @@ public final class AuditTrailFixture {
                       Optional.empty(),
                       now,
                       ByteString.utf8(""),
-                      "one"));
+                      "one"),
+                  TestStore.NO_ROWS);
         });
     return id;
   }

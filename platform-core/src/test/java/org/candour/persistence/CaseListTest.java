@@ -5,10 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.CaseRowFixture;
@@ -52,8 +49,7 @@ class CaseListTest {
             TestStore.NOW,
             tag(),
             "one");
-    CaseAccessProjection projection = new CaseAccessProjection(List.of(), Set.of(), Map.of());
-    db.run(tx -> tx.cases().update(db.here(), closed, projection, List.of()));
+    db.run(tx -> tx.cases().update(db.here(), closed, TestStore.NO_ROWS));
     db.openCase(db.here());
     assertEquals(List.of(closed), found(db, CaseFilter.status("closed")));
     assertEquals(List.of(closed), found(db, of("other", "R-1")));

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,8 @@ import java.util.function.Function;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.AccessLogRowFixture;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.CaseRowFixture;
 import org.candour.application.common.store.DueRow;
@@ -24,6 +27,7 @@ import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.StoredValue;
+import org.candour.application.common.store.progress.CaseProgress;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;
@@ -207,13 +211,24 @@ public record TestStore(
     }
   }
 
+  static final CaseProjection NO_ROWS =
+      projection(new CaseAccessProjection(List.of(), Set.of(), Map.of()), List.of());
+
+  /** The projections of a case with these access rows and deadlines, and no reviews or tasks. */
+  public static CaseProjection projection(CaseAccessProjection access, List<DueRow> due) {
+    return new CaseProjection(access, due, new CaseProgress(List.of(), List.of()));
+  }
+
   public String openCase(PartnershipId partnership) {
     String id = id();
     run(
         tx -> {
           tx.journals().append(partnership, entry(id, 1), List.of(value(id, 1, "Alex")));
           tx.cases()
-              .open(partnership, caseRow(id, "R-" + tx.cases().nextReference(partnership, 2026)));
+              .open(
+                  partnership,
+                  caseRow(id, "R-" + tx.cases().nextReference(partnership, 2026)),
+                  NO_ROWS);
         });
     return id;
   }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.domain.criteria.Value;
@@ -99,7 +100,8 @@ record AgencyRequestEventMapper(
     return context
         .data()
         .cases()
-        .cachedAssessment(caseId, journal)
+        .alreadyDerived(caseId, journal)
+        .map(DerivedCase::assessment)
         .flatMap(assessment -> assessment.review(askAgencies.review()))
         .flatMap(review -> review.step(askAgencies.step()))
         .<Set<String>>map(StepStatus::agencies)

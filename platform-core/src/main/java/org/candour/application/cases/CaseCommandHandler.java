@@ -19,11 +19,13 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.disclosure.DisclosureGate;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.matters.MatterRepository;
@@ -90,8 +92,8 @@ public record CaseCommandHandler(CommandContext context) {
     return context
         .data()
         .cases()
-        .cachedAssessment(row.id(), journal)
-        .map(assessed -> Engine.validate(caseFile, assessed, proposal))
+        .alreadyDerived(row.id(), journal)
+        .map(derived -> Engine.validate(caseFile, derived.assessment(), proposal))
         .orElseGet(() -> Engine.validate(caseFile, proposal));
   }
 
@@ -111,15 +113,14 @@ public record CaseCommandHandler(CommandContext context) {
       CaseRow row, PartnershipData.StoredJournal journal, List<JournalEntry> accepted) {
     List<JournalEntry> entries =
         new DisclosureGate(context).pass(Optional.of(row), journal.entries(), accepted);
-    List<JournalEntry> all = new ArrayList<>(journal.entries());
-    all.addAll(entries);
-    Optional<Assessment> before = context.data().cases().cachedAssessment(row.id(), journal);
+    List<JournalEntry> all = journal.entries().plus(entries);
+    Optional<DerivedCase> before = context.data().cases().alreadyDerived(row.id(), journal);
     JournalWriter writer = context.writer();
     JournalWriter.Appended stored =
         writer.appendAndReturnStored(
             row.id(), entries, journal.head(), context.caller().framework());
     ByteString head = stored.head();
-    Derived derived;
+    DerivedCase derived;
     if (latest(all).isAfter(context.now())) { // a current assessment would omit the new entries
       context.data().cases().markChanged(row.id());
       derived = derived(row.id(), all);
@@ -129,27 +130,17 @@ public record CaseCommandHandler(CommandContext context) {
               .data()
               .cases()
               .appended(row.id(), stored, context.now())
-              .map(loaded -> derived(loaded.caseFile(), loaded.assessment()))
+              .map(LoadedCase::derived)
               .orElseGet(() -> derived(row.id(), all));
     }
-    writer.updateCase(row.id(), derived.after(), head, derived.projection(), derived.caseFile());
-    CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived.after()));
-    return new UpdatedCase(row, all, derived.after(), head);
+    writer.updateCase(row.id(), head, derived);
+    CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived));
+    return new UpdatedCase(row, all, derived.assessment(), head);
   }
 
-  /** The projection data derived from a case's journal. */
-  private record Derived(CaseFile caseFile, Assessment after, CaseAccessProjection projection) {}
-
-  private Derived derived(String id, List<JournalEntry> all) {
+  private DerivedCase derived(String id, List<JournalEntry> all) {
     CaseFile appended = context.data().asCaseFile(id, all);
-    return derived(appended, Engine.assess(appended, latest(all), context.now()));
-  }
-
-  private static Derived derived(CaseFile appended, Assessment after) {
-    return new Derived(
-        appended,
-        after,
-        CaseAccessProjection.of(Engine.parties(appended, after), Engine.access(appended)));
+    return new DerivedCase(appended, Engine.assess(appended, latest(all), context.now()));
   }
 
   /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
@@ -175,8 +166,8 @@ public record CaseCommandHandler(CommandContext context) {
     if (context.data().cases().isMatter(refer.type())) {
       accepted = new DisclosureGate(context).pass(Optional.empty(), List.of(), accepted);
     }
-    Derived derived = derived(id, accepted);
-    if (derived.after().reviews().isEmpty()
+    DerivedCase derived = derived(id, accepted);
+    if (derived.assessment().reviews().isEmpty()
         && context
             .caller()
             .framework()
@@ -197,26 +188,26 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private UpdatedCase create(
-      String id, List<JournalEntry> accepted, Derived derived, CaseListener listener) {
+      String id, List<JournalEntry> accepted, DerivedCase derived, CaseListener listener) {
     Optional<MatterType> matter =
-        derived.after().matter().flatMap(review -> review.type().matter());
+        derived.assessment().matter().flatMap(review -> review.type().matter());
     JournalWriter writer = context.writer();
-    writer.begin(id, derived.after());
-    listener.onAppend(
-        context, new CaseUpdate(id, accepted, accepted, Optional.empty(), derived.after()));
+    writer.begin(id);
+    listener.onAppend(context, new CaseUpdate(id, accepted, accepted, Optional.empty(), derived));
+    CaseProjection projection = JournalWriter.project(derived);
     String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
     List<JournalEntry> all = new ArrayList<>(accepted);
     all.set(0, accepted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
-    Assessment after = derived.after().withReference(reference);
+    DerivedCase after = derived.withReference(reference);
     ByteString head =
         writer.append(
             id, all, PartnershipData.StoredJournal.empty().head(), context.caller().framework());
-    context.data().cases().markCreated(id);
-    CaseRow row = writer.openCase(id, after, head, derived.projection(), derived.caseFile());
+
+    CaseRow row = writer.openCase(id, head, after, projection);
     if (matter.isPresent()) {
       context.tx().repository(MatterRepository.class).mark(context.partnership(), id);
     }
-    return new UpdatedCase(row, all, after, head);
+    return new UpdatedCase(row, all, after.assessment(), head);
   }
 
   private String allocateReference(MatterType type) {

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.records.copies.Copies;
 import org.candour.domain.journal.ErasureEvent;
@@ -58,7 +58,13 @@ record CaseEraser(CaseCommandHandler cases) {
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
     CaseListeners.enqueueWebhooks(
         cases.context(),
-        new CaseUpdate(row.id(), left.entries(), entries, Optional.empty(), left.assessment()));
+        new CaseUpdate(
+            row.id(),
+            left.entries(),
+            entries,
+            Optional.empty(),
+            new DerivedCase(
+                cases.context().data().asCaseFile(row.id(), left.entries()), left.assessment())));
     return left;
   }
 
@@ -67,15 +73,7 @@ record CaseEraser(CaseCommandHandler cases) {
         cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id());
     CaseFile caseFile = cases.context().data().asCaseFile(row.id(), left);
     Assessment after = Engine.assess(caseFile, cases.latest(left.entries()), cases.context().now());
-    cases
-        .context()
-        .writer()
-        .updateCase(
-            row.id(),
-            after,
-            left.head(),
-            CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-            caseFile);
+    cases.context().writer().updateCase(row.id(), left.head(), new DerivedCase(caseFile, after));
     return new CaseCommandHandler.UpdatedCase(row, left.entries(), after, left.head());
   }
 }

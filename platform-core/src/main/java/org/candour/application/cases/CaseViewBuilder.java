@@ -13,6 +13,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -74,7 +75,7 @@ public record CaseViewBuilder(RequestContext request) {
         assessment,
         new VisibleLinks(request).addTo(visible, caseFile.journal()),
         visible.toDeclare().isEmpty()
-            ? links(id).stream().filter(link -> isSeen(link, visible)).toList()
+            ? links(id, caseFile.journal()).stream().filter(link -> isSeen(link, visible)).toList()
             : List.of(),
         request.data().names(),
         visible.papers(),
@@ -155,8 +156,10 @@ public record CaseViewBuilder(RequestContext request) {
         .orElseThrow();
   }
 
-  private List<CaseView.MeetingLink> links(String id) {
-    return request.data().cases().isNew(id)
+  /** Listing a case on an agenda is recorded in its journal, so most cases need no query. */
+  private List<CaseView.MeetingLink> links(String id, List<JournalEntry> journal) {
+    return journal.stream()
+            .noneMatch(entry -> entry.event() instanceof ProgressEvent.SittingPlanned)
         ? List.of()
         : request.tx().meetings().ofCase(partnership(), id).stream()
             .filter(row -> !row.meeting().cancelled())

@@ -35,13 +35,13 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
         caseId);
   }
 
-  /** Writes only the differences. The caller then updates the digest on the case row. */
+  /** Writes only the differences. The caller updates the digest on the case row. */
   void derive(PartnershipId partnership, String caseId, CaseAccessProjection projection) {
     write(partnership, caseId, of(partnership, caseId), projection);
   }
 
-  @Override
-  public void add(PartnershipId partnership, String caseId, CaseAccessProjection projection) {
+  /** Inserts the rows of a new case. */
+  void add(PartnershipId partnership, String caseId, CaseAccessProjection projection) {
     write(partnership, caseId, new CaseAccessProjection(List.of(), Set.of(), Map.of()), projection);
   }
 

@@ -3,21 +3,17 @@ package org.candour.persistence.sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.temporal.ChronoField;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseFilter;
+import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRepository;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.domain.criteria.CaseSubject;
@@ -28,8 +24,38 @@ import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
 public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implements CaseRepository {
-  /** The number of digest bytes stored, enough to tell apart the row sets of one case. */
-  private static final int DIGEST_BYTES = 8;
+  /**
+   * The value of {@code derived} while the digests describe the stored rows. An earlier release
+   * overwrites it whenever it updates the case.
+   */
+  private static final String DIGESTS_VALID = "x'0000000000000000'";
+
+  // The bits of "rewritten". The first is always set, because the driver reports no key for zero.
+  private static final int CASE_ROW = 1;
+  private static final int ACCESS = 2;
+  private static final int DUE = 4;
+  private static final int REVIEWS = 8;
+  private static final int TASKS = 16;
+
+  /**
+   * Updates the case row, and reports which digests it replaced. {@code last_insert_id} returns
+   * them with the response, so that they are compared under the row's lock without a query.
+   */
+  private static final String UPDATE =
+      "update review_case set rewritten = last_insert_id("
+          + CASE_ROW
+          + ifChanged("access_digest", ACCESS)
+          + ifChanged("due_digest", DUE)
+          + ifChanged("reviews_digest", REVIEWS)
+          + ifChanged("tasks_digest", TASKS)
+          + "), access_digest = ?, due_digest = ?, reviews_digest = ?, tasks_digest = ?, derived = "
+          + DIGESTS_VALID
+          + ", kind = ?, status = ?, next_due_at = ?, updated_at = ?, tag = ?, tasks_tag = tag,"
+          + " reckoned_by = ?, about = ?, changed = null where partnership = ? and id = ?";
+
+  private static String ifChanged(String digest, int bit) {
+    return " + if(derived = " + DIGESTS_VALID + " and " + digest + " = ?, 0, " + bit + ")";
+  }
 
   @Override
   public long nextReference(PartnershipId partnership, int year) {
@@ -43,12 +69,16 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public void open(PartnershipId partnership, CaseRow row) {
+  public void open(PartnershipId partnership, CaseRow row, CaseProjection projection) {
+    ProjectionDigests digests = ProjectionDigests.of(partnership, row.id(), projection);
     journals.begin(partnership, row.id(), "case");
     sql.update(
         "insert into review_case (partnership, id, reference, opened_at, kind, status, next_due_at,"
-            + " updated_at, tag, reckoned_by, about, tasks_tag)"
-            + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, tag)",
+            + " updated_at, tag, reckoned_by, about, tasks_tag,"
+            + " access_digest, due_digest, reviews_digest, tasks_digest, derived)"
+            + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, tag, ?, ?, ?, ?, "
+            + DIGESTS_VALID
+            + ")",
         partnership.value(),
         row.id(),
         row.reference(),
@@ -59,7 +89,15 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         SqlTimestamps.forStorage(row.updatedAt()),
         row.tag().array(),
         row.calendar(),
-        row.about().serialise());
+        row.about().serialise(),
+        digests.access(),
+        digests.due(),
+        digests.reviews(),
+        digests.tasks());
+    new SqlCasePartyRepository(sql).add(partnership, row.id(), projection.access());
+    new SqlDueDateRepository(sql).add(partnership, row.id(), projection.due());
+    new SqlProgressRepository(sql).upsert(partnership, row, projection.progress().reviews());
+    new SqlTaskRepository(sql).upsert(partnership, row.id(), projection.progress().tasks());
   }
 
   @Override
@@ -259,63 +297,43 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public void update(
-      PartnershipId partnership, CaseRow row, CaseAccessProjection projection, List<DueRow> due) {
-    byte[] derived = digest(projection, due);
-    if (!update(partnership, row, derived, " and derived = ?", derived)) {
-      new SqlCasePartyRepository(sql).derive(partnership, row.id(), projection);
-      new SqlDueDateRepository(sql).replace(partnership, row.id(), due);
-      update(partnership, row, derived, "");
+  public void update(PartnershipId partnership, CaseRow row, CaseProjection projection) {
+    ProjectionDigests digests = ProjectionDigests.of(partnership, row.id(), projection);
+    long changed =
+        sql.lastInsertId(
+            UPDATE,
+            digests.access(),
+            digests.due(),
+            digests.reviews(),
+            digests.tasks(),
+            digests.access(),
+            digests.due(),
+            digests.reviews(),
+            digests.tasks(),
+            row.kind(),
+            row.status(),
+            row.nextDueAt().map(SqlTimestamps::forStorage).orElse(null),
+            SqlTimestamps.forStorage(row.updatedAt()),
+            row.tag().array(),
+            row.calendar(),
+            row.about().serialise(),
+            partnership.value(),
+            row.id());
+    if ((changed & ACCESS) != 0) {
+      new SqlCasePartyRepository(sql).derive(partnership, row.id(), projection.access());
     }
-  }
-
-  /** Digests the case's projection rows, independently of their order. */
-  private static byte[] digest(CaseAccessProjection projection, List<DueRow> due) {
-    List<Object> rows = new ArrayList<>(projection.parties());
-    rows.addAll(projection.excluded());
-    rows.addAll(projection.waiting().entrySet());
-    due.forEach(row -> rows.add(line(row)));
-    String all = rows.stream().map(Object::toString).sorted().collect(Collectors.joining("\n"));
-    return Arrays.copyOf(ByteString.utf8(all).sha256().array(), DIGEST_BYTES);
-  }
-
-  /** Serialises a row for the digest, more compactly and quickly than {@code toString}. */
-  private static String line(DueRow row) {
-    return String.join(
-        "|",
-        row.review().orElse(""),
-        row.rule(),
-        row.step(),
-        row.responsibleParty(),
-        Integer.toString(row.reminderLevel()),
-        row.occurrence(),
-        row.dueAt().getEpochSecond() + "." + row.dueAt().get(ChronoField.NANO_OF_SECOND),
-        row.state());
-  }
-
-  private boolean update(
-      PartnershipId partnership, CaseRow row, byte[] derived, String where, Object... asked) {
-    List<@Nullable Object> values =
-        new ArrayList<>(
-            Arrays.asList(
-                row.kind(),
-                row.status(),
-                row.nextDueAt().map(SqlTimestamps::forStorage).orElse(null),
-                SqlTimestamps.forStorage(row.updatedAt()),
-                row.tag().array(),
-                row.calendar(),
-                row.about().serialise(),
-                derived,
-                partnership.value(),
-                row.id()));
-    values.addAll(Arrays.asList(asked));
-    return sql.update(
-            "update review_case set kind = ?, status = ?, next_due_at = ?, updated_at = ?, tag = ?,"
-                + " tasks_tag = tag, reckoned_by = ?, about = ?, derived = ?, changed = null"
-                + " where partnership = ? and id = ?"
-                + where,
-            values.toArray())
-        > 0;
+    if ((changed & DUE) != 0) {
+      new SqlDueDateRepository(sql).replace(partnership, row.id(), projection.due());
+    }
+    SqlProgressRepository reviews = new SqlProgressRepository(sql);
+    if ((changed & REVIEWS) != 0) {
+      reviews.replaceReviews(partnership, row, projection.progress().reviews());
+    } else {
+      reviews.upsert(partnership, row, projection.progress().reviews());
+    }
+    if ((changed & TASKS) != 0) {
+      new SqlTaskRepository(sql).derive(partnership, row.id(), projection.progress().tasks());
+    }
   }
 
   @Override

@@ -55,15 +55,14 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
     }
   }
 
-  @Override
-  public void add(PartnershipId partnership, String subject, List<DueRow> rows) {
+  /** Inserts the rows of a new case. */
+  void add(PartnershipId partnership, String subject, List<DueRow> rows) {
     List<List<Object>> written = new ArrayList<>();
     rows.forEach(row -> written.add(columns(partnership, subject, written.size() + 1, row)));
     sql.insert(COLUMNS, written, "");
   }
 
-  private static List<Object> columns(
-      PartnershipId partnership, String subject, int line, DueRow row) {
+  static List<Object> columns(PartnershipId partnership, String subject, int line, DueRow row) {
     return List.of(
         partnership.value(),
         subject,

@@ -42,6 +42,11 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             stored);
       }
     }
+    upsert(partnership, inCase, reviews);
+  }
+
+  /** Writes the rows of a case that has no others. */
+  void upsert(PartnershipId partnership, CaseRow inCase, List<ReviewProgressRow> reviews) {
     ProgressColumns.upsert(
         sql,
         "review_progress (partnership, subject, review, ",

@@ -69,6 +69,19 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
 
   @Override
   public void replace(PartnershipId partnership, String caseId, List<Task> tasks) {
+    if (derive(partnership, caseId, tasks)) {
+      sql.update(
+          "update review_case set tasks_digest = null where partnership = ? and id = ?",
+          partnership.value(),
+          caseId);
+    }
+  }
+
+  /**
+   * Writes only the differences, and returns whether there were any. The caller updates the digest
+   * on the case row.
+   */
+  boolean derive(PartnershipId partnership, String caseId, List<Task> tasks) {
     List<Task> stored =
         sql.query(
             SELECT + " from open_task r where partnership = ? and subject = ?",
@@ -86,14 +99,17 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
                   .collect(Collectors.joining(" or ", "(", ")")),
           values.toArray());
     }
+    List<Task> changed = tasks.stream().filter(task -> !stored.contains(task)).toList();
+    upsert(partnership, caseId, changed);
+    return !gone.isEmpty() || !changed.isEmpty();
+  }
+
+  void upsert(PartnershipId partnership, String caseId, List<Task> tasks) {
     ProgressColumns.upsert(
         sql,
         "open_task (partnership, subject, review, step, owes, ",
         TaskColumns.NAMES,
-        tasks.stream()
-            .filter(task -> !stored.contains(task))
-            .map(task -> TaskColumns.values(partnership, caseId, task))
-            .toList());
+        tasks.stream().map(task -> TaskColumns.values(partnership, caseId, task)).toList());
   }
 
   @Override

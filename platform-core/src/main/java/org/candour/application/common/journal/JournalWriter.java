@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.StoredNames;
-import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Store;
@@ -26,7 +26,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.WorkListItem;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.tasks.CaseTasks;
@@ -117,35 +116,31 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
         ByteString.of(hash));
   }
 
-  /** Writes the rows of a new case that do not depend on its reference. */
-  public void begin(String id, Assessment assessment) {
+  /** Creates the journal of a new case, so that other rows can refer to it. */
+  public void begin(String id) {
     tx.journals().begin(partnership, id, "case");
-    tx.dueDates().add(partnership, id, due(assessment));
   }
 
+  /** Derives a case's rows in the projections, none of which depends on its reference. */
+  public static CaseProjection project(DerivedCase derived) {
+    return new CaseProjection(derived.access(), due(derived.assessment()), derived.progress());
+  }
+
+  /** Writes the row of a new case, and what {@link #project} returned for it. */
   public CaseRow openCase(
-      String id,
-      Assessment assessment,
-      ByteString head,
-      CaseAccessProjection projection,
-      CaseFile caseFile) {
-    CaseRow row = row(id, assessment, due(assessment), head, caseFile.calendar());
-    tx.cases().open(partnership, row);
-    tx.parties().add(partnership, id, projection);
-    new ProgressProjector(caseFile, assessment).write(tx, partnership, row);
+      String id, ByteString head, DerivedCase derived, CaseProjection projection) {
+    CaseRow row =
+        row(id, derived.assessment(), projection.due(), head, derived.caseFile().calendar());
+    tx.cases().open(partnership, row, projection);
     return row;
   }
 
-  public void updateCase(
-      String id,
-      Assessment assessment,
-      ByteString head,
-      CaseAccessProjection projection,
-      CaseFile caseFile) {
-    List<DueRow> due = due(assessment);
-    CaseRow row = row(id, assessment, due, head, caseFile.calendar());
-    tx.cases().update(partnership, row, projection, due);
-    new ProgressProjector(caseFile, assessment).write(tx, partnership, row);
+  /** Brings a case's row and projections up to date with its journal. */
+  public void updateCase(String id, ByteString head, DerivedCase derived) {
+    CaseProjection projection = project(derived);
+    CaseRow row =
+        row(id, derived.assessment(), projection.due(), head, derived.caseFile().calendar());
+    tx.cases().update(partnership, row, projection);
   }
 
   private CaseRow row(

@@ -5,14 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.Store;
 import org.candour.application.common.store.progress.CaseProgress;
-import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
-import org.candour.application.common.store.progress.TaskRepository;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
@@ -33,13 +28,6 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
   private static final int MAX_TEXT = 200;
 
   private static final Instant NO_DUE_DATE = Instant.parse("2999-01-01T00:00:00Z");
-
-  /** Replaces the stored progress of a case's reviews and its open tasks. */
-  public void write(Store.Tx tx, PartnershipId partnership, CaseRow row) {
-    CaseProgress progress = project();
-    tx.repository(ProgressRepository.class).replaceReviews(partnership, row, progress.reviews());
-    tx.repository(TaskRepository.class).replace(partnership, row.id(), progress.tasks());
-  }
 
   /** Projects every review and task. */
   public CaseProgress project() {

@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.tasks.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class AssessedCase {
   private record ReaderKey(PersonId reader, Class<?> type) {}
 
-  private record Results(Assessment assessment, Instant until, Map<ReaderKey, Object> byReader) {
+  private record Results(
+      Assessment assessment, List<Task> tasks, Instant until, Map<ReaderKey, Object> byReader) {
     boolean covers(Instant now) {
       return !now.isBefore(assessment.about()) && now.isBefore(until);
     }
@@ -73,9 +76,22 @@ final class AssessedCase {
     }
     counter.recordMisses(1);
     Assessment fresh = Engine.assess(caseFile, now, now);
-    results = new Results(fresh, Engine.validUntil(caseFile, fresh), new ConcurrentHashMap<>());
+    results =
+        new Results(
+            fresh,
+            new DerivedCase(caseFile, fresh).tasks(),
+            Engine.validUntil(caseFile, fresh),
+            new ConcurrentHashMap<>());
     onResize.accept(this);
     return fresh;
+  }
+
+  /** Adds the tasks to an assessment from {@link #at}, sharing them for as long as it is valid. */
+  DerivedCase derived(Assessment assessment) {
+    Results known = results;
+    return known != null && known.covers(assessment.about())
+        ? new DerivedCase(caseFile, assessment, known.tasks())
+        : new DerivedCase(caseFile, assessment);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.PartnershipData.StoredJournal;
@@ -24,7 +25,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.assessment.Assessment;
 import org.candour.proof.ByteString;
 
 /** Loads a partnership's cases for one transaction, and keeps the node's caches up to date. */
@@ -33,7 +33,7 @@ public final class CaseLoader {
   private final Store.Tx tx;
   private final PartnershipData data;
   private final Map<String, LoadedCase> cases = new HashMap<>();
-  private final Set<String> created = new HashSet<>();
+
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
   private final AssessmentCache assessments;
@@ -73,22 +73,11 @@ public final class CaseLoader {
     return new LoadedCase(shared, now);
   }
 
-  /**
-   * Returns the assessment already calculated for exactly this journal in this transaction, if any.
-   */
-  public Optional<Assessment> cachedAssessment(String caseId, StoredJournal journal) {
+  /** Returns what was already derived from exactly this journal in this transaction, if any. */
+  public Optional<DerivedCase> alreadyDerived(String caseId, StoredJournal journal) {
     return Optional.ofNullable(cases.get(caseId))
         .filter(loaded -> loaded.journal().head().equals(journal.head()))
-        .map(LoadedCase::assessment);
-  }
-
-  /** Marks a case as created in this transaction, so that only its own rows can refer to it. */
-  public void markCreated(String caseId) {
-    created.add(caseId);
-  }
-
-  public boolean isNew(String caseId) {
-    return created.contains(caseId);
+        .map(LoadedCase::derived);
   }
 
   /**

@@ -3,8 +3,8 @@ package org.candour.application.common.request;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalWriter;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
@@ -76,11 +76,6 @@ public record ServiceEntries(
     CaseFile caseFile = data.asCaseFile(id, left);
     Assessment after = Engine.assess(caseFile, now, now);
     new JournalWriter(partnership, tx, now)
-        .updateCase(
-            id,
-            after,
-            left.head(),
-            CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-            caseFile);
+        .updateCase(id, left.head(), new DerivedCase(caseFile, after));
   }
 }

@@ -10,12 +10,6 @@ public interface CasePartyRepository {
   void replace(PartnershipId partnership, String caseId, CaseAccessProjection projection);
 
   /**
-   * Inserts the access data of a case created in this transaction, which has no existing rows to
-   * read.
-   */
-  void add(PartnershipId partnership, String caseId, CaseAccessProjection projection);
-
-  /**
    * Returns a case's access data. Notifications about the case must not go to the people it
    * excludes.
    */

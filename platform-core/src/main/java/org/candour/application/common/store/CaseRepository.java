@@ -16,7 +16,8 @@ public interface CaseRepository {
    */
   long nextReference(PartnershipId partnership, int year);
 
-  void open(PartnershipId partnership, CaseRow row);
+  /** Inserts a new case with its projections. */
+  void open(PartnershipId partnership, CaseRow row, CaseProjection projection);
 
   Optional<CaseRow> byId(PartnershipId partnership, String id);
 
@@ -88,12 +89,10 @@ public interface CaseRepository {
   List<CaseRow> atMeeting(PartnershipId partnership, String body, String meeting);
 
   /**
-   * Updates a case's projections: its row (kind, status, next deadline, tag), access data and
-   * deadlines. If the last two are unchanged since the previous update, they are neither read nor
-   * written.
+   * Updates a case's row (kind, status, next deadline, tag) and its projections. Access data,
+   * deadlines and tasks that are unchanged since the previous update are neither read nor written.
    */
-  void update(
-      PartnershipId partnership, CaseRow row, CaseAccessProjection projection, List<DueRow> due);
+  void update(PartnershipId partnership, CaseRow row, CaseProjection projection);
 
   /**
    * Returns page {@code number} (from 1) of 25 cases, newest first by id. Both the rows and the

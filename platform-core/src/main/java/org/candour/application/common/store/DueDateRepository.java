@@ -13,12 +13,6 @@ public interface DueDateRepository {
   /** Replaces a subject's deadlines, writing only the differences. */
   void replace(PartnershipId partnership, String subject, List<DueRow> rows);
 
-  /**
-   * Inserts the deadlines of a subject created in this transaction, which has no existing rows to
-   * read.
-   */
-  void add(PartnershipId partnership, String subject, List<DueRow> rows);
-
   /** Returns a subject's deadlines, soonest first. */
   List<DueRow> of(PartnershipId partnership, String subject);
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.JournalEntry;
@@ -20,7 +21,6 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.PendingTask;
-import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -36,9 +36,10 @@ public record AssignmentNotifier(
    * Enqueues the notifications.
    *
    * @param entries the entries just appended
-   * @param known the assessment before those entries, if already calculated
+   * @param known the case before those entries, if already derived
+   * @param tasks its tasks after them
    */
-  public void enqueue(List<JournalEntry> entries, Optional<Assessment> known) {
+  public void enqueue(List<JournalEntry> entries, Optional<DerivedCase> known, List<Task> tasks) {
     boolean noRecipients =
         mailEnqueuer().reachablePeople().isEmpty() && context.data().directory().all().isEmpty();
     if (noRecipients || entries.isEmpty()) {
@@ -49,18 +50,15 @@ public record AssignmentNotifier(
         known.or(() -> before(earlier)).stream()
             .flatMap(
                 then ->
-                    new CaseTasks(caseFile(earlier), then)
-                        .all().stream()
-                            .filter(task -> isEmailed(task, context.now()))
-                            .flatMap(task -> assignments(task, then).stream()))
+                    then.tasks().stream()
+                        .filter(task -> isEmailed(task, context.now()))
+                        .flatMap(task -> assignments(task, then.assessment()).stream()))
             .collect(Collectors.toSet());
     Map<Boolean, List<Task>> byNovelty =
-        new CaseTasks(caseFile(all), after)
-            .all().stream()
-                .filter(task -> isEmailed(task, context.now()))
-                .collect(
-                    Collectors.partitioningBy(
-                        task -> !before.containsAll(assignments(task, after))));
+        tasks.stream()
+            .filter(task -> isEmailed(task, context.now()))
+            .collect(
+                Collectors.partitioningBy(task -> !before.containsAll(assignments(task, after))));
     List<Task> continuing = byNovelty.getOrDefault(false, List.of());
     String place = Long.toString(entries.get(entries.size() - 1).sequence());
     TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
@@ -142,12 +140,13 @@ public record AssignmentNotifier(
     return context.data().asCaseFile(caseId, entries);
   }
 
-  private Optional<Assessment> before(List<JournalEntry> entries) {
+  private Optional<DerivedCase> before(List<JournalEntry> entries) {
     return entries.stream()
         .reduce((first, second) -> second)
         .map(last -> last.metadata().recorded())
         .map(last -> last.isAfter(context.now()) ? last : context.now())
-        .map((Instant latest) -> Engine.assess(caseFile(entries), latest, context.now()));
+        .map((Instant latest) -> Engine.assess(caseFile(entries), latest, context.now()))
+        .map(assessment -> new DerivedCase(caseFile(entries), assessment));
   }
 
   /**

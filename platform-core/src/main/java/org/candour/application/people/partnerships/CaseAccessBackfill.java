@@ -6,15 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.LearningProjector;
-import org.candour.application.common.journal.ProgressProjector;
+import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.StoredCase;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.progress.CaseProgress;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.reporting.summary.SummaryProjector;
@@ -103,8 +103,11 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
         Assessment assessment = Engine.assess(cases.get(i).caseFile(), now, now);
-        new ProgressProjector(cases.get(i).caseFile(), assessment)
-            .write(tx, partnership, rows.get(i));
+        CaseProgress progress = new DerivedCase(cases.get(i).caseFile(), assessment).progress();
+        tx.repository(ProgressRepository.class)
+            .replaceReviews(partnership, rows.get(i), progress.reviews());
+        tx.repository(TaskRepository.class)
+            .replace(partnership, rows.get(i).id(), progress.tasks());
         tx.repository(TaskRepository.class).markCurrent(partnership, rows.get(i).id());
         LearningProjector.backfill(
             tx, partnership, rows.get(i).id(), cases.get(i).caseFile().journal(), assessment);
@@ -166,13 +169,7 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     for (String id : cases) {
       LoadedCase file = data.cases().load(id, now);
-      tx.parties()
-          .replace(
-              partnership,
-              id,
-              CaseAccessProjection.of(
-                  Engine.parties(file.caseFile(), file.assessment()),
-                  Engine.access(file.caseFile())));
+      tx.parties().replace(partnership, id, file.derived().access());
     }
   }
 }

@@ -12,16 +12,12 @@ import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.Engine;
-import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.CaseFile;
 
 /**
  * Recalculates the deadlines of open cases after their partnership's calendar changes.
@@ -104,15 +100,9 @@ public class DeadlineRecalculator {
             return false;
           }
           LoadedCase loaded = data.cases().load(row, now);
-          CaseFile caseFile = loaded.caseFile();
-          Assessment after = loaded.assessment();
+
           new JournalWriter(partnership, tx, now)
-              .updateCase(
-                  id,
-                  after,
-                  loaded.journal().head(),
-                  CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-                  caseFile);
+              .updateCase(id, loaded.journal().head(), loaded.derived());
           return true;
         });
   }

@@ -99,7 +99,11 @@ class ChangedCasesTest {
         db.get(
             tx -> {
               var row = tx.cases().byReference(db.here(), slow).orElseThrow();
-              tx.cases().update(db.here(), row, tx.parties().of(db.here(), row.id()), List.of());
+              tx.cases()
+                  .update(
+                      db.here(),
+                      row,
+                      TestStore.projection(tx.parties().of(db.here(), row.id()), List.of()));
               records(panel, quick);
               var meanwhile = read(panel, "manager", from);
               assertEquals(List.of(quick), references(meanwhile));
