@@ -51,14 +51,17 @@ public class DemoPartnershipWriter {
   }
 
   /**
-   * Writes a partnership that does not exist yet. Returns a reason for each script that stopped
-   * early.
+   * Writes a partnership unless it exists, as it does if only the response to an earlier commit was
+   * lost. Returns a reason for each script that stopped early.
    */
   public List<String> write(PartnershipId partnership) {
     return NestedTransactionStore.use(store, nested -> write(partnership, nested));
   }
 
   private List<String> write(PartnershipId partnership, Store nested) {
+    if (nested.inTransaction(tx -> tx.partnerships().find(partnership)).isPresent()) {
+      return List.of();
+    }
     // not the service's own cache, which must never hold uncommitted data
     ReferenceDataCache cache = new ReferenceDataCache(texts);
     Casework casework = new Casework(nested, cache, clock, files);

@@ -15,7 +15,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.application.common.store.WriteConflictException;
+import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.tenancy.PartnershipId;
@@ -23,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Seeds the demo's missing partnerships in the background, so that its first page need not wait.
- * They are written one at a time, because two long transactions could block each other.
+ * They are written one at a time, because two long transactions could block each other. If the
+ * database dies, seeding waits for its restart and writes the unfinished partnership again.
  */
 @SingletonBean
 public class DemoSeeding {
   private static final Logger LOG = Logger.getLogger(DemoSeeding.class.getName());
   private static final String WORKER = "demo-seeding";
   private static final int MAX_ATTEMPTS = 3;
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final PartnershipProvisioner provisioner;
@@ -80,42 +82,89 @@ public class DemoSeeding {
   /** Waits until no partnership is being seeded. */
   public void awaitAll() {
     try {
-      queue.await(partnership -> true);
+      queue.awaitAll();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
+  /** Whether partnerships or their packs are still being written. */
+  boolean isRunning() {
+    Thread thread = worker;
+    return thread != null && thread.isAlive();
+  }
+
   private void seed(Path marker) {
     try {
       for (Optional<PartnershipId> next = queue.next(); next.isPresent(); next = queue.next()) {
-        writeWithRetry(next.get())
-            .forEach(why -> LOG.warning(() -> "A demo script stopped early: " + why));
-        queue.remove(next.get());
+        PartnershipId partnership = next.get();
+        runWithRetry(() -> write(partnership));
+        queue.remove(partnership);
       }
       Files.deleteIfExists(marker);
-      packs.run(WORKER, true);
+      runWithRetry(() -> packs.run(WORKER, true));
       LOG.info("The demo has been seeded");
+    } catch (InterruptedException e) {
+      LOG.info("Seeding the demo will continue at the next start");
     } catch (IOException | RuntimeException | Error e) {
-      if (Thread.currentThread().isInterrupted()) {
-        LOG.info("Seeding the demo will continue at the next start");
-      } else {
-        LOG.log(Level.SEVERE, "The demo could not be seeded. Restart it to try again", e);
-        queue.set(List.of());
+      LOG.log(Level.SEVERE, "The demo could not be seeded. Restart it to try again", e);
+      queue.set(List.of());
+    }
+  }
+
+  private void write(PartnershipId partnership) {
+    writer
+        .write(partnership)
+        .forEach(why -> LOG.warning(() -> "A demo script stopped early: " + why));
+  }
+
+  /**
+   * Retries for as long as the database is away, because the store's own retries end sooner than
+   * one attempt takes. Any other failure is retried a few times: it may be a write conflict, or the
+   * first sign of a database that is shutting down.
+   */
+  private void runWithRetry(Runnable step) throws InterruptedException {
+    int failures = 0;
+    while (true) {
+      try {
+        step.run();
+        return;
+      } catch (RuntimeException e) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        if (e instanceof DatabaseUnavailableException) {
+          failures = 0;
+          awaitDatabase();
+        } else if (++failures < MAX_ATTEMPTS) {
+          LOG.log(Level.INFO, "A step of seeding the demo failed; retrying", e);
+        } else {
+          throw e;
+        }
       }
     }
   }
 
-  /** The store's own retries end sooner than one attempt takes. */
-  private List<String> writeWithRetry(PartnershipId partnership) {
-    for (int left = MAX_ATTEMPTS; left > 1; left--) {
-      try {
-        return writer.write(partnership);
-      } catch (WriteConflictException e) {
-        LOG.log(Level.INFO, e, () -> "Write conflict while seeding " + partnership + "; retrying");
-      }
+  private void awaitDatabase() throws InterruptedException {
+    LOG.warning("The database is unavailable. Seeding the demo will continue when it is back");
+    queue.setStalled(true);
+    try {
+      do {
+        Thread.sleep(PROBE_INTERVAL.toMillis());
+      } while (!isDatabaseAvailable());
+    } finally {
+      queue.setStalled(false);
     }
-    return writer.write(partnership);
+  }
+
+  private boolean isDatabaseAvailable() {
+    try {
+      provisioner.all();
+      return true;
+    } catch (RuntimeException e) {
+      LOG.log(Level.FINE, "The database is still unavailable", e);
+      return false;
+    }
   }
 
   /** Rolls back the partnership that is being written. */

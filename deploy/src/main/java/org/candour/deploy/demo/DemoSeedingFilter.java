@@ -18,8 +18,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.web.common.rendering.TemplateRenderer;
 
-/** Makes a request wait until the demo partnerships that it needs have been seeded. */
+/**
+ * Makes a request wait until the demo partnerships that it needs have been seeded. It is refused
+ * instead while seeding waits for the database, which may take any time.
+ */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class DemoSeedingFilter implements Filter {
   private static final Pattern NEEDS_NONE =
@@ -27,6 +31,7 @@ public class DemoSeedingFilter implements Filter {
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
   @Inject DemoSeedingQueue queue;
+  @Inject TemplateRenderer templates;
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
@@ -36,7 +41,10 @@ public class DemoSeedingFilter implements Filter {
       Optional<String> person =
           Optional.ofNullable(http.getUserPrincipal()).map(Principal::getName);
       try {
-        queue.await(needed(http.getMethod(), path, person));
+        if (!queue.awaitUnlessStalled(needed(http.getMethod(), path, person))) {
+          new DemoNotReadyResponse(templates).send(path, http, (HttpServletResponse) response);
+          return;
+        }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         // the server is stopping

@@ -21,6 +21,8 @@ public class DemoSeedingQueue {
    */
   private volatile List<PartnershipId> pending = List.of();
 
+  private boolean stalled;
+
   synchronized void set(List<PartnershipId> partnerships) {
     pending = List.copyOf(partnerships);
     notifyAll();
@@ -39,13 +41,34 @@ public class DemoSeedingQueue {
     set(pending.stream().filter(Predicate.not(partnership::equals)).toList());
   }
 
-  /** Waits until no pending partnership is one of those needed. */
-  synchronized void await(Predicate<PartnershipId> needed) throws InterruptedException {
+  /** Records whether seeding is waiting for the database. */
+  synchronized void setStalled(boolean stalled) {
+    this.stalled = stalled;
+    notifyAll();
+  }
+
+  /** Waits until nothing is pending, however long the database is away. */
+  synchronized void awaitAll() throws InterruptedException {
+    while (!pending.isEmpty()) {
+      wait();
+    }
+  }
+
+  /**
+   * Waits until no pending partnership is one of those needed. Returns false if seeding stalls
+   * first.
+   */
+  synchronized boolean awaitUnlessStalled(Predicate<PartnershipId> needed)
+      throws InterruptedException {
     if (!pending.stream().allMatch(needed)) { // order is irrelevant if all are needed
       pending.stream().filter(needed).forEach(awaited::add);
     }
     while (pending.stream().anyMatch(needed)) {
+      if (stalled) {
+        return false;
+      }
       wait();
     }
+    return true;
   }
 }

@@ -11,6 +11,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.DemoSignIns;
 import org.eclipse.microprofile.config.Config;
@@ -53,11 +54,15 @@ public class DemoSignInProvider implements DemoSignIns {
     if (!demonstration()) {
       return List.of();
     }
+    // Read in this order, a partnership is in neither list only if seeding it has failed.
+    List<PartnershipId> pending = queue.pending();
+    List<PartnershipId> existing = provisioner.all();
     Stream<DemoUser> users =
         Stream.concat(
             DemoUser.all().stream(), DemoUser.fictional().stream().filter(this::isAppointed));
     return Stream.concat(
-            users.flatMap(user -> toPerson(user).stream()), DemoServiceUsers.all().stream())
+            users.flatMap(user -> toPerson(user, pending, existing).stream()),
+            DemoServiceUsers.all().stream())
         .toList();
   }
 
@@ -86,10 +91,14 @@ public class DemoSignInProvider implements DemoSignIns {
         .toList();
   }
 
-  private Optional<Person> toPerson(DemoUser user) {
-    if (queue.pending().contains(user.partnership()) && DemoUser.all().contains(user)) {
+  private Optional<Person> toPerson(
+      DemoUser user, List<PartnershipId> pending, List<PartnershipId> existing) {
+    if (pending.contains(user.partnership()) && DemoUser.all().contains(user)) {
       Framework framework = provisioner.framework(user.partnership());
       return Optional.of(toPerson(user, user.name(), user.capacities(framework), framework));
+    }
+    if (!existing.contains(user.partnership())) {
+      return Optional.empty();
     }
     return partnerships
         .resolveCaller(new TenantUser(user.partnership(), user.person()))

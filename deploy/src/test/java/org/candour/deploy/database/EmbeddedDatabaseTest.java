@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -64,10 +62,7 @@ class EmbeddedDatabaseTest {
   @Test
   @Tag("long")
   void restarts_automatically_when_killed() throws Exception {
-    Path pid = home.folder().resolve("database/server.pid");
-    ProcessHandle killed = ProcessHandle.of(Long.parseLong(Files.readString(pid))).orElseThrow();
-    killed.destroyForcibly();
-    killed.onExit().join();
+    DatabaseCrash.in(home.folder());
     Awaitility.await("the restart")
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptionsInstanceOf(SQLException.class)

@@ -54,7 +54,7 @@ class DemoSeedingFilterTest {
     FutureTask<List<PartnershipId>> request =
         new FutureTask<>(
             () -> {
-              queue.await(kent::equals);
+              queue.awaitUnlessStalled(kent::equals);
               return queue.pending();
             });
     new Thread(request).start();

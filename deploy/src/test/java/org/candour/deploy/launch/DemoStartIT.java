@@ -8,8 +8,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.database.DatabaseCrash;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +24,7 @@ class DemoStartIT {
   private final HttpClient http = HttpClient.newHttpClient();
 
   @Test
-  void makes_requests_wait_and_completes_after_being_stopped_midway() throws Exception {
+  void makes_requests_wait_and_completes_after_a_stop_and_a_database_crash() throws Exception {
     InstallationFixture.copy(
         Path.of(System.getProperty("candour.test.dist")),
         Files.createDirectories(folder).resolve("dist"));
@@ -35,9 +38,10 @@ class DemoStartIT {
     try (RunningService service = launch()) {
       DemoSignInClient signIn = DemoSignInClient.of(http, service.baseUrl());
       String session = signIn.session(new DemoSignInClient.Person("kent", "diane-whitlock"));
+      String token = signIn.token(new DemoSignInClient.Person("kent", "imran-qureshi"));
+      crashDatabase(service, token);
       assertThat(body(request(service, "/p/kent/cases").header("Cookie", "candour=" + session)))
           .contains("Sophie Lindqvist");
-      String token = signIn.token(new DemoSignInClient.Person("kent", "imran-qureshi"));
       assertThat(
               body(
                   request(service, "/api/partnerships").header("Authorization", "Bearer " + token)))
@@ -54,6 +58,31 @@ class DemoStartIT {
     }
   }
 
+  /** Requests the partnership that is seeded last, during the outage and after it. */
+  private void crashDatabase(RunningService service, String token) throws Exception {
+    HttpRequest.Builder cases =
+        request(service, "/api/partnerships/carrowby/cases")
+            .header("Authorization", "Bearer " + token);
+    DatabaseCrash.in(service.home());
+    Future<HttpResponse<String>> waiting =
+        http.sendAsync(cases.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> page = send(request(service, "/public/carrowby"));
+    HttpResponse<String> problem = waiting.get();
+
+    assertThat(List.of(page, problem))
+        .allSatisfy(
+            response -> {
+              assertThat(response.statusCode()).isEqualTo(503);
+              assertThat(response.headers().firstValue("Retry-After")).isPresent();
+              assertThat(response.body()).contains("The demo is getting ready");
+            });
+    assertThat(page.headers().firstValue("Content-Security-Policy")).isPresent();
+    assertThat(problem.headers().firstValue("Content-Type").orElseThrow()).contains("problem+json");
+    int status =
+        Polling.until("the database is back", () -> send(cases).statusCode(), code -> code != 503);
+    assertThat(status).isEqualTo(200);
+  }
+
   private RunningService launch() {
     return RunningService.launch(
         folder.resolve("dist"),
@@ -67,9 +96,12 @@ class DemoStartIT {
     return HttpRequest.newBuilder(service.baseUrl().resolve(path)).timeout(Duration.ofMinutes(5));
   }
 
+  private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+  }
+
   private String body(HttpRequest.Builder request) throws Exception {
-    HttpResponse<String> response =
-        http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response = send(request);
     assertThat(response.statusCode()).as("%s", response.uri()).isEqualTo(200);
     return response.body();
   }

@@ -51,7 +51,7 @@ public record ProblemPage(
   }
 
   /** Renders the page as HTML. */
-  String render(TemplateRenderer templates) {
+  public String render(TemplateRenderer templates) {
     return templates.render(
         "common/problem.vm", Map.of("page", Page.plain(title), "view", this, "csrf", Page.NO_FORM));
   }
@@ -108,6 +108,16 @@ public record ProblemPage(
                 "Keep this page open until then."),
         List.of(),
         again);
+  }
+
+  /** The 503 page of a demo whose data is not complete yet. */
+  public static ProblemPage demoNotReady() {
+    return new ProblemPage(
+        503,
+        "The demo is getting ready",
+        List.of(
+            "Wait a few seconds, then reload this page.",
+            "If you were sending a form, your browser still has your answers. Reloading sends them again."));
   }
 
   static ProblemPage expiredForm() {

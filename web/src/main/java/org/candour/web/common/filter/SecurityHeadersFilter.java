@@ -42,19 +42,23 @@ public class SecurityHeadersFilter implements Filter {
 
   private final boolean encrypted = PublicUrl.fromConfig().isHttps();
 
+  /** Sets the headers. A filter that answers a request itself calls this, as it may come first. */
+  public void setHeaders(ServletRequest request, HttpServletResponse response) {
+    HEADERS.forEach(response::setHeader);
+    if (request instanceof HttpServletRequest sent && sent.getRequestURI().startsWith("/public/")) {
+      // Publications may be indexed, but no copy should outlive a withdrawal.
+      response.setHeader("X-Robots-Tag", "noarchive");
+    }
+    if (encrypted) {
+      response.setHeader("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
+    }
+  }
+
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     if (response instanceof HttpServletResponse http) {
-      HEADERS.forEach(http::setHeader);
-      if (request instanceof HttpServletRequest sent
-          && sent.getRequestURI().startsWith("/public/")) {
-        // Publications may be indexed, but no copy should outlive a withdrawal.
-        http.setHeader("X-Robots-Tag", "noarchive");
-      }
-      if (encrypted) {
-        http.setHeader("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
-      }
+      setHeaders(request, http);
     }
     chain.doFilter(
         request instanceof HttpServletRequest http ? new AnyLanguageRequestWrapper(http) : request,
