@@ -21,6 +21,11 @@ import org.candour.domain.rule.Reason;
 final class ListedCaseCheck implements CaseListener {
   @Override
   public void onAppend(CommandContext context, CaseUpdate update) {
+    if (update.appended().stream()
+        .flatMap(entry -> entry.event().answers().values().stream())
+        .noneMatch(Value.Text.class::isInstance)) {
+      return;
+    }
     Set<String> questions =
         update.after().reviews().stream()
             .flatMap(review -> review.type().questions())

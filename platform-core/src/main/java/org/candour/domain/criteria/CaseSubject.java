@@ -2,10 +2,15 @@ package org.candour.domain.criteria;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +34,9 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
   private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
   private static final Pattern IDENTIFIER =
       Pattern.compile("((home|child|adult|person|subject)-)?(address|postcode|sex|nhs-number)");
+  private static final Comparator<String> ALIASES_LAST =
+      Comparator.comparing((String id) -> id.endsWith("known-as"))
+          .thenComparing(Comparator.naturalOrder());
   private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}]+");
 
   /** The maximum total length of the names stored for lists, in characters. */
@@ -101,6 +109,9 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
    * erased, the next takes their place.
    */
   public static CaseSubject of(Facts facts) {
+    if (!facts.hasSeveralSubjects()) {
+      return firstOf(facts);
+    }
     List<CaseSubject> people =
         Stream.concat(
                 isFirstErased(facts) ? Stream.<Facts>empty() : Stream.of(facts),
@@ -122,28 +133,38 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
 
   /** Extracts the first subject alone. */
   public static CaseSubject firstOf(Facts facts) {
-    return new CaseSubject(
-        facts.values().keySet().stream()
-            .filter(id -> facts.of(id) instanceof Value.Text && NAME.matcher(id).matches())
-            .sorted(
-                Comparator.comparing((String id) -> id.endsWith("known-as"))
-                    .thenComparing(Comparator.naturalOrder()))
-            .map(facts::of)
-            .map(value -> ((Value.Text) value).text().strip())
-            .filter(name -> !name.isEmpty())
-            .distinct()
-            .toList(),
-        dateOfBirth(facts).map(Value::displayText));
+    return new CaseSubject(namesOfFirst(facts), dateOfBirth(facts).map(Value::displayText));
+  }
+
+  /** Returns the names of the first subject, with any alias last. */
+  public static List<String> namesOfFirst(Facts facts) {
+    Map<String, String> byFact = new TreeMap<>(ALIASES_LAST);
+    facts
+        .values()
+        .forEach(
+            (id, value) -> {
+              if (value.open() instanceof Value.Text name && NAME.matcher(id).matches()) {
+                byFact.put(id, name.text().strip());
+              }
+            });
+    Set<String> names = new LinkedHashSet<>(byFact.values());
+    names.remove("");
+    return List.copyOf(names);
   }
 
   /** Returns the subject's full or partial date of birth, if the facts hold one. */
   public static Optional<Value> dateOfBirth(Facts facts) {
-    return facts.values().keySet().stream()
-        .filter(id -> facts.of(id) instanceof Value.Moment || facts.of(id) instanceof Value.Partly)
-        .filter(id -> BORN.matcher(id).matches())
-        .sorted()
-        .map(facts::of)
-        .findFirst();
+    List<String> ids = new ArrayList<>();
+    facts
+        .values()
+        .forEach(
+            (id, value) -> {
+              if ((value.open() instanceof Value.Moment || value.open() instanceof Value.Partly)
+                  && isBirth(id)) {
+                ids.add(id);
+              }
+            });
+    return ids.isEmpty() ? Optional.empty() : Optional.of(facts.of(Collections.min(ids)));
   }
 
   /**

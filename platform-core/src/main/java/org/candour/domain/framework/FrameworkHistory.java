@@ -96,9 +96,12 @@ public record FrameworkHistory(
   }
 
   private Optional<Framework> latestBy(LocalDate day) {
-    return versions.stream()
-        .filter(f -> !f.inForceFrom().isAfter(day))
-        .reduce((first, second) -> second);
+    for (int i = versions.size() - 1; i >= 0; i--) {
+      if (!versions.get(i).inForceFrom().isAfter(day)) {
+        return Optional.of(versions.get(i));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the themes on a day. They follow the version in force, whichever one a review uses. */

@@ -241,6 +241,11 @@ public record ReviewType(
     return StepList.of(steps).byId(step);
   }
 
+  /** Returns the index of a step in {@link #steps}, or -1 if there is no such step. */
+  public int positionOf(String step) {
+    return StepList.of(steps).positionOf(step);
+  }
+
   /** Returns the steps by id, in framework order. */
   public Map<String, Step> byId() {
     return StepList.of(steps).byId();

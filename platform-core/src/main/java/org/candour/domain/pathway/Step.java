@@ -101,7 +101,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
   /** Returns whether the step applies only while this figure meets a test. */
   default boolean dependsOn(RecordFigure figure) {
-    return guard().onlyWhen().stream().flatMap(Criterion::figures).anyMatch(figure::equals);
+    Optional<Criterion> condition = guard().onlyWhen();
+    return condition.isPresent() && condition.get().figures().anyMatch(figure::equals);
   }
 
   /** Returns whether the quotes or the costs of the review open this step. */

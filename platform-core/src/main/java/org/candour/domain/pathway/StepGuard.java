@@ -118,7 +118,9 @@ public record StepGuard(
 
   /** Returns all prerequisites, of every kind. */
   public Stream<After> prerequisites() {
-    return Stream.of(after.stream(), either.stream(), answered.stream()).flatMap(ways -> ways);
+    return either.isEmpty() && answered.isEmpty()
+        ? after.stream()
+        : Stream.of(after, either, answered).flatMap(List::stream);
   }
 
   /** Returns the guard of a step that always applies and can begin at once. */

@@ -27,6 +27,7 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
   private final Step[] steps;
   private final Optional<Step.Obligation> appointingStep;
   private final Map<String, Step> byId = new LinkedHashMap<>();
+  private final Map<String, Integer> positions = new HashMap<>();
   private final Map<String, Set<String>> from = new ConcurrentHashMap<>();
   private final Map<String, List<Step>> ahead = new HashMap<>();
   private final Map<String, List<TimeLimit>> back = new HashMap<>();
@@ -40,6 +41,9 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
   private StepList(List<Step> steps) {
     this.steps = steps.toArray(Step[]::new);
     steps.forEach(this::index);
+    for (int position = 0; position < this.steps.length; position++) {
+      positions.putIfAbsent(this.steps[position].id(), position);
+    }
     this.appointingStep =
         steps.stream()
             .filter(step -> step instanceof Step.Obligation duty && duty.appoints().isPresent())
@@ -111,6 +115,10 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
 
   Optional<Step> byId(String id) {
     return Optional.ofNullable(byId.get(id));
+  }
+
+  int positionOf(String id) {
+    return positions.getOrDefault(id, -1);
   }
 
   Map<String, Step> byId() {

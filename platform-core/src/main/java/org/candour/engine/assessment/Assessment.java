@@ -1,11 +1,11 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Reason;
@@ -176,12 +176,19 @@ public record Assessment(
 
   /** Returns the only review of a matter; empty for a case. */
   public Optional<ReviewStatus> matter() {
-    return reviews().stream().filter(review -> review.type().isMatter()).findFirst();
+    for (ReviewStatus review : reviews()) {
+      if (review.type().isMatter()) {
+        return Optional.of(review);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns every review, followed by the case itself if it has duties of its own. */
   public List<ReviewStatus> all() {
-    return Stream.concat(reviews().stream(), caseDuties().stream()).toList();
+    List<ReviewStatus> all = new ArrayList<>(reviews());
+    caseDuties().ifPresent(all::add);
+    return List.copyOf(all);
   }
 
   /** Returns a copy that shows only which reviews exist. */
@@ -196,7 +203,12 @@ public record Assessment(
 
   /** Returns the status of one review, or of the case itself if the id is empty. */
   public Optional<ReviewStatus> review(String id) {
-    return all().stream().filter(r -> r.review().equals(id)).findFirst();
+    for (ReviewStatus review : reviews()) {
+      if (review.review().equals(id)) {
+        return Optional.of(review);
+      }
+    }
+    return caseDuties().filter(duties -> duties.review().equals(id));
   }
 
   /** Returns all open deadlines of the case and its reviews, soonest first. */

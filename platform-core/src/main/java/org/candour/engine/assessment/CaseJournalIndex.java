@@ -31,6 +31,7 @@ public final class CaseJournalIndex {
   private final Journal journal;
   private final Map<String, Value> facts = new HashMap<>();
   private final Facts asFacts;
+  private final boolean saysDied;
   private final TreeMap<Long, Map<String, Value>> factsByEntry = new TreeMap<>();
   private final FrameworkHistory frameworks;
   private final Map<String, Long> subjectSequences = new HashMap<>();
@@ -47,6 +48,7 @@ public final class CaseJournalIndex {
     frameworks = caseFile.frameworks();
     journal.active().forEach(this::read);
     asFacts = withSubjects(facts, Long.MAX_VALUE);
+    saysDied = Family.saysDied(asFacts);
   }
 
   private Facts withSubjects(Map<String, Value> ofCase, long before) {
@@ -127,6 +129,11 @@ public final class CaseJournalIndex {
 
   public Facts facts() {
     return asFacts;
+  }
+
+  /** Whether the facts say that the first subject has died. */
+  boolean saysDied() {
+    return saysDied;
   }
 
   /** Returns the sequence number of the entry that last set this fact, or 0 if none did. */

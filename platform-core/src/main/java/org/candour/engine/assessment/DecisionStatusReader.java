@@ -212,7 +212,7 @@ record DecisionStatusReader(
   }
 
   private Optional<KnownEntry> latestDecision(String step) {
-    return decisions(step).stream().findFirst();
+    return review.of(step).isEmpty() ? Optional.empty() : decisions(step).stream().findFirst();
   }
 
   /** Returns every decision on a step, latest first. */

@@ -3,9 +3,9 @@ package org.candour.engine.assessment;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -25,6 +25,9 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
 
   /** Reads the review with all deemed answers applied. */
   public StepReader read(ReviewJournalIndex review, Reading reading) {
+    if (endorsements().isEmpty()) {
+      return reading.of(review, about, Map.of());
+    }
     Map<String, DeemedAnswer> known = surviving(review, reading);
     StepReader steps = reading.of(review, about, Map.copyOf(known));
     for (int maximum = type.steps().size(); maximum > 0 && findMore(steps, known); maximum--) {
@@ -44,8 +47,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
    */
   private Map<String, DeemedAnswer> surviving(ReviewJournalIndex review, Reading reading) {
     Map<String, DeemedAnswer> deemed = new HashMap<>();
-    Optional<KnownEntry> sentBack =
-        endorsements().findAny().flatMap(any -> lastPartialSendBack(review));
+    Optional<KnownEntry> sentBack = lastPartialSendBack(review);
     if (sentBack.isEmpty()) {
       return deemed;
     }
@@ -78,7 +80,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
 
   private boolean findMore(StepReader steps, Map<String, DeemedAnswer> known) {
     int before = known.size();
-    endorsements()
+    endorsements().stream()
         .filter(endorsement -> !known.containsKey(endorsement.id()))
         .forEach(
             endorsement ->
@@ -87,11 +89,20 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
     return known.size() > before;
   }
 
-  private Stream<Step.Endorsement> endorsements() {
-    return type.steps().stream()
-        .filter(Step.Endorsement.class::isInstance)
-        .map(Step.Endorsement.class::cast)
-        .filter(endorsement -> endorsement.deemedOutcome().isPresent());
+  /** The endorsements that take silence as an answer. */
+  private record Deemable(List<Step.Endorsement> all) {}
+
+  private List<Step.Endorsement> endorsements() {
+    return type.derivedFromSteps(Deemable.class, this::findDeemable).all();
+  }
+
+  private Deemable findDeemable() {
+    return new Deemable(
+        type.steps().stream()
+            .filter(Step.Endorsement.class::isInstance)
+            .map(Step.Endorsement.class::cast)
+            .filter(endorsement -> endorsement.deemedOutcome().isPresent())
+            .toList());
   }
 
   /** A deadline that passed before there was a decision to answer has no effect. */

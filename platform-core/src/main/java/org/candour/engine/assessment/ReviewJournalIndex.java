@@ -301,6 +301,9 @@ public final class ReviewJournalIndex {
 
   /** Returns the earliest entry that did or decided a step, for any agency. */
   Optional<KnownEntry> firstRecord(String step) {
+    if (of(step).isEmpty()) {
+      return Optional.empty();
+    }
     return of(step).stream()
         .filter(known -> known.event() instanceof StepDone || outcomeOf(known.event()).isPresent())
         .min(Comparator.comparing(known -> known.happened().start()));

@@ -2,10 +2,12 @@ package org.candour.engine.assessment;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
@@ -13,7 +15,6 @@ import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -190,12 +191,26 @@ public record ReviewStatus(
   }
 
   public Optional<StepStatus> step(String id) {
+    // Only a status that was filtered for a reader needs searching.
+    int position = type.positionOf(id);
+    if (position >= 0 && position < steps.size() && steps.get(position).step().id().equals(id)) {
+      return Optional.of(steps.get(position));
+    }
     for (StepStatus status : steps) {
       if (status.step().id().equals(id)) {
         return Optional.of(status);
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the statuses of those of the steps that it includes. */
+  public List<StepStatus> statusesOf(List<? extends Step> wanted) {
+    List<StepStatus> statuses = new ArrayList<>(wanted.size());
+    for (Step step : wanted) {
+      step(step.id()).ifPresent(statuses::add);
+    }
+    return statuses;
   }
 
   /**
@@ -205,19 +220,18 @@ public record ReviewStatus(
    * @param owner the owner's code
    */
   public LocalDate waitingSince(Step step, String owner) {
-    Stream<String> earlier =
-        Stream.concat(
-            step.guard().prerequisites().map(StepGuard.After::step),
-            step instanceof Step.Endorsement endorsement
-                ? Stream.of(endorsement.of())
-                : Stream.empty());
-    return Stream.concat(
-            earlier.flatMap(id -> step(id).flatMap(StepStatus::met).stream()).map(EventTime::day),
-            Stream.ofNullable(
-                    namedOn.get(
-                        owner.startsWith("agency:") ? owner.substring("agency:".length()) : owner))
-                .filter(day -> step.owner() instanceof Owner.EachInvolvedAgency))
-        .reduce(opened.day(), (a, b) -> b.isAfter(a) ? b : a);
+    List<LocalDate> days = new ArrayList<>(List.of(opened.day()));
+    Consumer<String> addDayMet =
+        id -> step(id).flatMap(StepStatus::met).ifPresent(met -> days.add(met.day()));
+    step.guard().prerequisites().forEach(after -> addDayMet.accept(after.step()));
+    if (step instanceof Step.Endorsement endorsement) {
+      addDayMet.accept(endorsement.of());
+    }
+    if (step.owner() instanceof Owner.EachInvolvedAgency) {
+      String agency = owner.startsWith("agency:") ? owner.substring("agency:".length()) : owner;
+      Optional.ofNullable(namedOn.get(agency)).ifPresent(days::add);
+    }
+    return Collections.max(days);
   }
 
   /** Returns the deadlines of all steps. */

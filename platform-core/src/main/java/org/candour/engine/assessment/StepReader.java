@@ -97,13 +97,16 @@ public final class StepReader {
    * because a limit may count from a later step, such as an endorsement that sends a decision back.
    */
   public List<StepStatus> all() {
-    List<StepStatus> states =
-        withRecurrencesEnded(type.steps().stream().map(s -> of(s.id())).toList());
-    return states.stream()
-        .map(this::keepingOwedReturns)
-        .map(this::forEachSubject)
-        .map(s -> s.withDeadlines(dueOf(s)).plannedFor(planned(s)))
-        .toList();
+    List<StepStatus> states = new ArrayList<>(type.steps().size());
+    for (Step step : type.steps()) {
+      states.add(of(step.id()));
+    }
+    List<StepStatus> dated = new ArrayList<>(states.size());
+    for (StepStatus state : withRecurrencesEnded(states)) {
+      StepStatus status = forEachSubject(keepingOwedReturns(state));
+      dated.add(status.withDeadlines(dueOf(status)).plannedFor(planned(status)));
+    }
+    return List.copyOf(dated);
   }
 
   /** Reopens a notice for a subject whom it did not cover. No other step waits for that. */
@@ -253,11 +256,21 @@ public final class StepReader {
     return closed;
   }
 
+  /** The steps with an outcome that ends the review. */
+  private record ClosingSteps(List<Step> all) {}
+
   private Optional<ReviewEnding> recordedEnding() {
-    return type.steps().stream()
-        .filter(Step::mayClose)
-        .flatMap(step -> ends(step).stream())
-        .findFirst();
+    ClosingSteps closing =
+        type.derivedFromSteps(
+            ClosingSteps.class,
+            () -> new ClosingSteps(type.steps().stream().filter(Step::mayClose).toList()));
+    for (Step step : closing.all()) {
+      Optional<ReviewEnding> ending = ends(step);
+      if (ending.isPresent()) {
+        return ending;
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<ReviewEnding> ends(Step step) {

@@ -71,7 +71,7 @@ record SubjectDuties(
 
   /** Returns the entry that recorded the death, if the notice was given while they were alive. */
   private Optional<KnownEntry> firstSubjectsLaterDeath(Step step) {
-    if (!isAlwaysOwed(step) && !(isNotice(step) && dependsOnDeath(step))) {
+    if (!index.saysDied() || (!isAlwaysOwed(step) && !(isNotice(step) && dependsOnDeath(step)))) {
       return Optional.empty();
     }
     Facts now = index.facts();

@@ -60,6 +60,9 @@ public final class FactDateOrderValidator {
       Set<String> given,
       CaseContext context,
       ValidationResult result) {
+    if (given.stream().allMatch(fact -> facts.of(fact).knownDay().isEmpty())) {
+      return;
+    }
     constraintsOf(framework)
         .filter(order -> given.stream().anyMatch(order::involves))
         .filter(order -> order.isViolatedBy(facts))

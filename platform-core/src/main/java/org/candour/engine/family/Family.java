@@ -130,7 +130,7 @@ public record Family(
   /** Returns a copy whose subjects also have the details that the case's facts hold. */
   public Family withFacts(Facts facts, Framework framework) {
     Map<String, Value> known = new HashMap<>();
-    List<String> names = CaseSubject.firstOf(facts).names();
+    List<String> names = CaseSubject.namesOfFirst(facts);
     if (!names.isEmpty()) {
       known.put(FamilyFields.NAME, new Value.Text(names.get(0)));
       known.put(

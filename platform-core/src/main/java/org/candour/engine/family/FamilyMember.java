@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
@@ -30,12 +29,14 @@ public record FamilyMember(String id, Map<String, Value> details) {
   public record Link(Relationship relationship, String to) {}
 
   public FamilyMember {
-    details =
-        details.entrySet().stream()
-            .filter(detail -> isKnown(detail.getValue().open()))
-            .collect(
-                Collectors.toUnmodifiableMap(
-                    Map.Entry::getKey, detail -> detail.getValue().open()));
+    Map<String, Value> known = new HashMap<>();
+    details.forEach(
+        (detail, value) -> {
+          if (isKnown(value.open())) {
+            known.put(detail, value.open());
+          }
+        });
+    details = Map.copyOf(known);
   }
 
   private static boolean isKnown(Value value) {

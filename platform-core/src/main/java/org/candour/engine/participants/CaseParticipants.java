@@ -1,6 +1,7 @@
 package org.candour.engine.participants;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -263,21 +264,22 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   /** Returns the participants by step ownership, extension rights and escalation. */
   private Stream<Involvement> owners(
       ReviewStatus review, List<JournalEvent> events, Framework framework) {
-    Set<String> taken =
-        events.stream()
-            .flatMap(event -> ReviewStepKey.from(event).stream())
-            .map(ReviewStepKey::step)
-            .collect(Collectors.toSet());
-    return review.steps().stream()
-        .filter(s -> isActive(s) || taken.contains(s.step().id()))
-        .flatMap(status -> owners(status, review, framework));
+    Set<String> taken = new HashSet<>();
+    events.forEach(event -> ReviewStepKey.from(event).ifPresent(key -> taken.add(key.step())));
+    List<Involvement> all = new ArrayList<>();
+    for (StepStatus status : review.steps()) {
+      if (isActive(status) || taken.contains(status.step().id())) {
+        all.addAll(owners(status, review, framework));
+      }
+    }
+    return all.stream();
   }
 
   /** Whether a step has begun, or already has a deadline. */
   public static boolean isActive(StepStatus step) {
     return switch (step.state()) {
       case OPEN, MET, RETURNED, WITH_LADDER -> true;
-      case WAITS -> step.due().stream().anyMatch(CaseParticipants::dated);
+      case WAITS -> !step.due().isEmpty() && step.due().stream().anyMatch(CaseParticipants::dated);
       case NOT_ASKED -> step.overtaken();
     };
   }
@@ -294,7 +296,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return due.isOpen() && due.dueBefore().isPresent();
   }
 
-  private Stream<Involvement> owners(StepStatus status, ReviewStatus review, Framework framework) {
+  private List<Involvement> owners(StepStatus status, ReviewStatus review, Framework framework) {
     Step step = status.step();
     String why = "“" + step.name() + "”";
     List<Involvement> all = new ArrayList<>();
@@ -302,49 +304,48 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
         step.needsWholeReview() && !onlyReceives(review, step) && hasReachedOwner(status, review)
             ? InvolvementKind.REVIEWING
             : InvolvementKind.STEP;
-    responsibleParty(status, review, framework)
-        .flatMap(by -> expandTags(by, framework))
-        .forEach(by -> all.add(new Involvement(by, why, role, review, framework)));
-    if (!status.isDone()) {
-      step.limits().stream()
-          .flatMap(limit -> limit.extension().stream())
-          .flatMap(TimeLimit.Extension::chain)
-          .flatMap(extension -> extension.by().stream())
-          .flatMap(by -> expandTags(by, framework))
-          .forEach(
-              by ->
-                  all.add(
-                      new Involvement(
-                          by,
-                          "more time for " + why,
-                          InvolvementKind.MORE_TIME,
-                          review,
-                          framework)));
+    for (Owner by : expandTags(responsibleParty(status, review, framework), framework)) {
+      all.add(new Involvement(by, why, role, review, framework));
     }
-    String disagreement = "a disagreement on " + why;
-    status.escalation().stream()
-        .flatMap(this::escalationOwners)
-        .flatMap(by -> expandTags(by, framework))
-        .forEach(
-            by ->
-                all.add(
-                    new Involvement(
-                        by, disagreement, InvolvementKind.REVIEWING, review, framework)));
-    return all.stream();
+    if (!status.isDone()) {
+      for (Owner by : expandTags(extensionGrantors(step), framework)) {
+        all.add(
+            new Involvement(
+                by, "more time for " + why, InvolvementKind.MORE_TIME, review, framework));
+      }
+    }
+    for (Owner by :
+        expandTags(status.escalation().map(this::escalationOwners).orElse(List.of()), framework)) {
+      all.add(
+          new Involvement(
+              by, "a disagreement on " + why, InvolvementKind.REVIEWING, review, framework));
+    }
+    return all;
+  }
+
+  private static List<Owner> extensionGrantors(Step step) {
+    List<Owner> grantors = new ArrayList<>();
+    for (TimeLimit limit : step.limits()) {
+      limit
+          .extension()
+          .ifPresent(first -> first.chain().forEach(extension -> grantors.addAll(extension.by())));
+    }
+    return grantors;
   }
 
   /**
    * If every agency is asked, each participates until it has answered. Those found to be involved
    * then stay as such.
    */
-  private static Stream<Owner> responsibleParty(
+  private static List<Owner> responsibleParty(
       StepStatus status, ReviewStatus review, Framework framework) {
     return status.step().owner() instanceof Owner.EveryAgency every
         ? every.asked(Set.of(), framework.register()).stream()
             .filter(agency -> !status.isDone() && !status.byAgency().containsKey(agency))
             .filter(agency -> mayBeAsked(agency, status.step(), review))
-            .map(agency -> new Owner.OfAgency(agency, every.name()))
-        : Stream.of(status.step().owner());
+            .<Owner>map(agency -> new Owner.OfAgency(agency, every.name()))
+            .toList()
+        : List.of(status.step().owner());
   }
 
   /** If a step is put only to agencies that answered an earlier step, it involves no others. */
@@ -355,16 +356,22 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             .anyMatch(earlier -> earlier.byAgency().containsKey(agency));
   }
 
-  private static Stream<Owner> expandTags(Owner owner, Framework framework) {
-    return owner instanceof Owner.AgencyTagged agencyTagged
-        ? framework.agencies().values().stream()
-            .filter(a -> a.tags().contains(agencyTagged.tag()))
-            .map(a -> new Owner.OfAgency(a.id(), a.name()))
-        : Stream.of(owner);
+  private static List<Owner> expandTags(List<Owner> owners, Framework framework) {
+    List<Owner> expanded = new ArrayList<>();
+    for (Owner owner : owners) {
+      if (owner instanceof Owner.AgencyTagged tagged) {
+        framework.agencies().values().stream()
+            .filter(agency -> agency.tags().contains(tagged.tag()))
+            .forEach(agency -> expanded.add(new Owner.OfAgency(agency.id(), agency.name())));
+      } else {
+        expanded.add(owner);
+      }
+    }
+    return expanded;
   }
 
   /** Returns the owners of the current escalation level and of the levels already passed. */
-  private Stream<Owner> escalationOwners(EscalationPosition position) {
+  private List<Owner> escalationOwners(EscalationPosition position) {
     int reached =
         position
             .with(whole.facts())
@@ -378,7 +385,8 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                     reachedLevel -> position.path().from(reachedLevel.number() + 1, whole.facts())))
         .flatMap(Optional::stream)
         .filter(reachedLevel -> reachedLevel.number() <= reached)
-        .flatMap(reachedLevel -> reachedLevel.owner().stream());
+        .flatMap(reachedLevel -> reachedLevel.owner().stream())
+        .toList();
   }
 
   private static boolean onlyReceives(ReviewStatus review, Step step) {

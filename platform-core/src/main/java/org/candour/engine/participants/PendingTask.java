@@ -2,9 +2,9 @@ package org.candour.engine.participants;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -52,47 +52,50 @@ public record PendingTask(
 
   /** Returns all outstanding tasks of a case. */
   public static List<PendingTask> in(Assessment assessment) {
-    return assessment.all().stream()
-        .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step, assessment)))
-        .toList();
+    List<PendingTask> all = new ArrayList<>();
+    for (ReviewStatus review : assessment.all()) {
+      for (StepStatus step : review.steps()) {
+        State state = step.state();
+        if (state == State.OPEN || state == State.RETURNED || state == State.WITH_LADDER) {
+          all.addAll(of(review, step, assessment));
+        }
+      }
+    }
+    return List.copyOf(all);
   }
 
-  private static Stream<PendingTask> of(
-      ReviewStatus review, StepStatus step, Assessment assessment) {
-    if (step.state() != State.OPEN
-        && step.state() != State.RETURNED
-        && step.state() != State.WITH_LADDER) {
-      return Stream.empty();
-    }
+  private static List<PendingTask> of(ReviewStatus review, StepStatus step, Assessment assessment) {
     if (step.step().owner() instanceof Owner.ByAgency) {
-      return step.due().stream()
-          .filter(StepDeadline::isOpen)
-          .filter(due -> due.responsibleParty().startsWith(AGENCY))
-          .map(
-              due ->
-                  of(
-                      review,
-                      step,
-                      new Owner.OfAgency(
-                          due.responsibleParty().substring(AGENCY.length()),
-                          due.responsiblePartyName()),
-                      due.dueBefore()));
+      return ofAgencies(review, step);
     }
-    return step.due().stream()
-        .flatMap(due -> Owner.FamilyContact.withCode(due.responsibleParty()).stream())
-        .findFirst()
-        .or(() -> step.takenBy(assessment.facts()))
-        .stream()
-        .map(
-            owner ->
-                of(
-                    review,
-                    step,
-                    owner,
-                    step.due().stream()
-                        .filter(due -> due.isOpen() && !due.target())
-                        .flatMap(due -> due.dueBefore().stream())
-                        .min(Instant::compareTo)));
+    Optional<Owner> familyContact = Optional.empty();
+    Optional<Instant> before = Optional.empty();
+    for (StepDeadline due : step.due()) {
+      if (familyContact.isEmpty()) {
+        familyContact = Owner.FamilyContact.withCode(due.responsibleParty());
+      }
+      if (due.isOpen()
+          && !due.target()
+          && due.dueBefore().isPresent()
+          && (before.isEmpty() || due.dueBefore().get().isBefore(before.get()))) {
+        before = due.dueBefore();
+      }
+    }
+    Optional<Owner> owner = familyContact.or(() -> step.takenBy(assessment.facts()));
+    return owner.isPresent() ? List.of(of(review, step, owner.get(), before)) : List.of();
+  }
+
+  private static List<PendingTask> ofAgencies(ReviewStatus review, StepStatus step) {
+    List<PendingTask> tasks = new ArrayList<>();
+    for (StepDeadline due : step.due()) {
+      if (due.isOpen() && due.responsibleParty().startsWith(AGENCY)) {
+        Owner agency =
+            new Owner.OfAgency(
+                due.responsibleParty().substring(AGENCY.length()), due.responsiblePartyName());
+        tasks.add(of(review, step, agency, due.dueBefore()));
+      }
+    }
+    return tasks;
   }
 
   private static PendingTask of(

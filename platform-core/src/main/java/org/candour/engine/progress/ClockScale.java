@@ -104,9 +104,12 @@ record ClockScale(LocalDate start, LocalDate due, Unit unit, int length, Working
   }
 
   private static int workingDays(LocalDate after, LocalDate until, WorkingCalendar calendar) {
-    return after.isBefore(until)
-        ? (int)
-            after.plusDays(1).datesUntil(until.plusDays(1)).filter(calendar::isWorkingDay).count()
-        : 0;
+    int count = 0;
+    for (LocalDate day = until; day.isAfter(after); day = day.minusDays(1)) {
+      if (calendar.isWorkingDay(day)) {
+        count++;
+      }
+    }
+    return count;
   }
 }

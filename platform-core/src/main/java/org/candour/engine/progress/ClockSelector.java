@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -28,16 +28,19 @@ import org.candour.engine.progress.StatutoryClock.Mark;
  * completed, and counts down to the longest of their time limits.
  */
 record ClockSelector(ReviewStatus review, Instant now) {
+  private static final Comparator<StepDeadline> BINDING_THEN_LONGEST =
+      Comparator.comparing((StepDeadline due) -> !due.target())
+          .thenComparingLong(ClockSelector::span);
 
   /** Returns the first clock, in framework order, that has started and not stopped. */
   Optional<StatutoryClock> running() {
     List<Step> all = review.type().steps();
-    List<String> ids = all.stream().map(Step::id).toList();
+
     int from = 0;
     for (Map.Entry<String, List<Step>> clock :
         PathwayOutline.of(review.type()).clocks().entrySet()) {
       List<Step> steps = clock.getValue();
-      int until = Math.max(from, ids.indexOf(steps.get(steps.size() - 1).id()) + 1);
+      int until = Math.max(from, review.type().positionOf(steps.get(steps.size() - 1).id()) + 1);
       List<Step> covered = all.subList(from, until);
       Optional<StepDeadline> deadline = deadline(steps);
       if (deadline.isPresent()) {
@@ -101,25 +104,24 @@ record ClockSelector(ReviewStatus review, Instant now) {
 
   /** Prefers a binding limit to a target. Empty if the clock has not started or has stopped. */
   private Optional<StepDeadline> deadline(List<Step> steps) {
-    List<StepStatus> statuses = statuses(steps).toList();
-    return statuses.stream().allMatch(StepStatus::isDone)
-        ? Optional.empty()
-        : statuses.stream()
-            .flatMap(status -> status.due().stream())
-            .filter(due -> due.calculation().isPresent() && due.dueBefore().isPresent())
-            .filter(due -> span(due) >= 0)
-            .max(
-                Comparator.comparing((StepDeadline due) -> !due.target())
-                    .thenComparingLong(ClockSelector::span));
+    boolean running = false;
+    List<StepDeadline> dated = new ArrayList<>();
+    for (StepStatus status : review.statusesOf(steps)) {
+      running |= !status.isDone();
+      for (StepDeadline due : status.due()) {
+        if (due.calculation().isPresent() && due.dueBefore().isPresent() && span(due) >= 0) {
+          dated.add(due);
+        }
+      }
+    }
+    return running && !dated.isEmpty()
+        ? Optional.of(Collections.max(dated, BINDING_THEN_LONGEST))
+        : Optional.empty();
   }
 
   private static long span(StepDeadline due) {
     return ChronoUnit.DAYS.between(
         due.calculation().orElseThrow().anchor().day(), due.day().orElseThrow());
-  }
-
-  private Stream<StepStatus> statuses(List<Step> steps) {
-    return steps.stream().flatMap(step -> review.step(step.id()).stream());
   }
 
   private StatutoryClock clock(String caption, StepDeadline deadline, List<Step> covered) {
@@ -137,10 +139,16 @@ record ClockSelector(ReviewStatus review, Instant now) {
         scale.position(today),
         scale.elapsed(today),
         !now.isBefore(deadline.dueBefore().orElseThrow()),
-        statuses(covered)
-            .flatMap(step -> mark(step, scale).stream())
-            .sorted(Comparator.comparing(Mark::day))
-            .toList());
+        marks(covered, scale));
+  }
+
+  private List<Mark> marks(List<Step> covered, ClockScale scale) {
+    List<Mark> marks = new ArrayList<>();
+    for (StepStatus step : review.statusesOf(covered)) {
+      mark(step, scale).ifPresent(marks::add);
+    }
+    marks.sort(Comparator.comparing(Mark::day));
+    return List.copyOf(marks);
   }
 
   private static Optional<Mark> mark(StepStatus step, ClockScale scale) {

@@ -57,12 +57,13 @@ public record FirstLimit(
 
   /** Measures a review. Empty if no binding limit has started. */
   public static Optional<FirstLimit> of(ReviewStatus review) {
-    boolean onClock = firstClock(review.type()).isPresent();
+    PathwayOutline outline = PathwayOutline.of(review.type());
     // Without a clock, a later decision that has no limit does not hold up an earlier one.
     List<StepStatus> steps =
-        steps(review.type()).stream()
-            .flatMap(step -> review.step(step.id()).stream())
-            .filter(step -> onClock || binding(step).anyMatch(due -> due.day().isPresent()))
+        review.statusesOf(outline.firstLimit()).stream()
+            .filter(
+                step ->
+                    outline.firstOnClock() || binding(step).anyMatch(due -> due.day().isPresent()))
             .toList();
     Optional<LocalDate> met =
         steps.stream().allMatch(StepStatus::isDone)
@@ -146,14 +147,14 @@ public record FirstLimit(
   }
 
   /** Returns the steps of the first clock or, if the framework names none, the decisions. */
-  private static List<Step> steps(ReviewType type) {
+  static List<Step> steps(ReviewType type) {
     Optional<String> clock = firstClock(type);
     return clock.isPresent()
         ? type.steps().stream().filter(step -> step.labels().clock().equals(clock)).toList()
         : List.copyOf(ReviewOutcome.mainDecisions(type));
   }
 
-  private static Optional<String> firstClock(ReviewType type) {
+  static Optional<String> firstClock(ReviewType type) {
     return type.steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
   }
 

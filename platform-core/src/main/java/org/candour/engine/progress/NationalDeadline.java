@@ -1,12 +1,13 @@
 package org.candour.engine.progress;
 
 import java.time.LocalDate;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
@@ -49,6 +50,30 @@ public record NationalDeadline(
 
   private record Origin(LocalDate day, Start event) {}
 
+  /**
+   * The duties of a pathway that notify the Panel, and those that notify others by a national rule.
+   */
+  private record Notifications(List<Step> ofPanel, List<Step> ofOthers) {
+    static Notifications of(ReviewType type) {
+      return type.derivedFromSteps(Notifications.class, () -> among(type.steps()));
+    }
+
+    private static Notifications among(List<Step> steps) {
+      List<Step> ofPanel = new ArrayList<>();
+      List<Step> ofOthers = new ArrayList<>();
+      for (Step step : steps) {
+        List<String> recipients =
+            step instanceof Step.Obligation duty ? duty.recipientNames() : List.of();
+        if (recipients.stream().anyMatch(NationalDeadline::namesPanel)) {
+          ofPanel.add(step);
+        } else if (!recipients.isEmpty() && step.rule().national()) {
+          ofOthers.add(step);
+        }
+      }
+      return new Notifications(List.copyOf(ofPanel), List.copyOf(ofOthers));
+    }
+  }
+
   /** Whether a policy's words name the national Panel. Frameworks do not mark it. */
   public static boolean namesPanel(String text) {
     return PANEL.matcher(text).matches();
@@ -59,8 +84,13 @@ public record NationalDeadline(
    * the earlier.
    */
   public static Optional<NationalDeadline> of(ReviewStatus review, Assessment assessment) {
-    return new ClockSelector(review, assessment.about())
-        .running()
+    return of(review, assessment, new ClockSelector(review, assessment.about()).running());
+  }
+
+  /** The same, given the review's running clock. */
+  public static Optional<NationalDeadline> of(
+      ReviewStatus review, Assessment assessment, Optional<StatutoryClock> running) {
+    return running
         .filter(
             clock -> namesPanel(clock.caption()) && clock.unit() == StatutoryClock.Unit.WORKING_DAY)
         .flatMap(
@@ -86,14 +116,23 @@ public record NationalDeadline(
 
   /** Prefers the notification of the Panel itself to any other that a national rule requires. */
   private static Optional<Origin> origin(ReviewStatus review, Assessment assessment) {
-    return Stream.concat(Stream.of(review), assessment.caseDuties().stream())
-        .flatMap(pathway -> pathway.steps().stream())
-        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
-        .filter(step -> notifies(step, name -> namesPanel(name) || step.step().rule().national()))
-        .sorted(Comparator.comparing(step -> !notifies(step, NationalDeadline::namesPanel)))
-        .flatMap(step -> step.firstDue().stream().filter(due -> countsFromFact(step.step(), due)))
-        .findFirst()
-        .flatMap(due -> origin(due, review.opened().day()));
+    List<ReviewStatus> pathways = new ArrayList<>(List.of(review));
+    assessment.caseDuties().ifPresent(pathways::add);
+    List<StepStatus> notifications = new ArrayList<>();
+    pathways.forEach(
+        pathway ->
+            notifications.addAll(pathway.statusesOf(Notifications.of(pathway.type()).ofPanel())));
+    pathways.forEach(
+        pathway ->
+            notifications.addAll(pathway.statusesOf(Notifications.of(pathway.type()).ofOthers())));
+    for (StepStatus step : notifications) {
+      for (StepDeadline due : step.firstDue()) {
+        if (step.state() != StepStatus.State.NOT_ASKED && countsFromFact(step.step(), due)) {
+          return origin(due, review.opened().day());
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Origin> origin(StepDeadline notification, LocalDate referred) {
@@ -104,11 +143,6 @@ public record NationalDeadline(
         .calculation()
         .filter(limit -> limit.day().isBefore(referred))
         .map(limit -> new Origin(limit.anchor().day(), Start.AWARENESS));
-  }
-
-  private static boolean notifies(StepStatus status, Predicate<String> recipient) {
-    return status.step() instanceof Step.Obligation duty
-        && duty.recipientNames().stream().anyMatch(recipient);
   }
 
   /**

@@ -12,11 +12,15 @@ import org.candour.domain.pathway.StepLabels.Stage;
  *
  * @param stages the steps of each stage, in order
  * @param clocks the steps of each clock, by its caption, in order
+ * @param firstLimit the steps that {@link FirstLimit} measures
+ * @param firstOnClock whether those are the steps of a named clock
  */
 record PathwayOutline(
     List<Step.Decision> mainDecisions,
     Map<Stage, List<Step>> stages,
-    Map<String, List<Step>> clocks) {
+    Map<String, List<Step>> clocks,
+    List<Step> firstLimit,
+    boolean firstOnClock) {
 
   static PathwayOutline of(ReviewType type) {
     return type.derivedFromSteps(
@@ -25,6 +29,8 @@ record PathwayOutline(
             new PathwayOutline(
                 ReviewOutcome.mainDecisions(type),
                 StageCalculator.stepsByStage(type),
-                ClockSelector.clocks(type)));
+                ClockSelector.clocks(type),
+                FirstLimit.steps(type),
+                FirstLimit.firstClock(type).isPresent()));
   }
 }

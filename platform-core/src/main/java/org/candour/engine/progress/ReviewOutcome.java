@@ -27,10 +27,7 @@ public record ReviewOutcome(
    * is the outcome.
    */
   public static Optional<ReviewOutcome> of(ReviewStatus review) {
-    List<StepStatus> main =
-        PathwayOutline.of(review.type()).mainDecisions().stream()
-            .flatMap(d -> review.step(d.id()).stream())
-            .toList();
+    List<StepStatus> main = review.statusesOf(PathwayOutline.of(review.type()).mainDecisions());
     boolean ruledOut =
         !main.isEmpty() && main.stream().allMatch(step -> step.state() == State.NOT_ASKED);
     return (ruledOut ? review.steps() : main)

@@ -40,6 +40,13 @@ public record ReviewProgress(
         stages, outcome, new ClockSelector(review, now).running(), phase(review, stages));
   }
 
+  /** Summarises only the stages and the outcome, which is all that the order of tasks needs. */
+  public static ReviewProgress withoutClockOrPhase(ReviewStatus review) {
+    Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
+    return new ReviewProgress(
+        new StageCalculator(review, outcome).stages(), outcome, Optional.empty(), Optional.empty());
+  }
+
   /** Returns the steps of each stage of a type, in order. Side tasks are in none. */
   public static Map<StepLabels.Stage, List<Step>> stagesOf(ReviewType type) {
     return PathwayOutline.of(type).stages();

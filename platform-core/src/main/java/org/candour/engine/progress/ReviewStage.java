@@ -14,7 +14,12 @@ public record ReviewStage(String name, State state, List<StepStatus> steps) {
   }
 
   public boolean contains(String step) {
-    return steps.stream().anyMatch(status -> status.step().id().equals(step));
+    for (StepStatus status : steps) {
+      if (status.step().id().equals(step)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The state of a stage. At most one stage of a review is current. */

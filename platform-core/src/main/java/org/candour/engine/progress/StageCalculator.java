@@ -122,10 +122,12 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
 
   private static Optional<Integer> firstUnfinished(
       List<Group> groups, int from, Predicate<Group> condition) {
-    return IntStream.range(from, groups.size())
-        .filter(i -> !groups.get(i).isFinished() && condition.test(groups.get(i)))
-        .boxed()
-        .findFirst();
+    for (int i = from; i < groups.size(); i++) {
+      if (!groups.get(i).isFinished() && condition.test(groups.get(i))) {
+        return Optional.of(i);
+      }
+    }
+    return Optional.empty();
   }
 
   static Map<Stage, List<Step>> stepsByStage(ReviewType type) {
@@ -145,10 +147,10 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
         .stages()
         .forEach(
             (stage, steps) -> {
-              List<StepStatus> known =
-                  steps.stream().flatMap(s -> review.step(s.id()).stream()).toList();
+              List<StepStatus> known = review.statusesOf(steps);
               boolean lacksReport =
-                  steps.stream().map(Step::id).anyMatch(review.withoutReport()::contains);
+                  !review.withoutReport().isEmpty()
+                      && steps.stream().map(Step::id).anyMatch(review.withoutReport()::contains);
               groups.add(
                   new Group(stage.name(), known, lacksReport || known.size() < steps.size()));
             });

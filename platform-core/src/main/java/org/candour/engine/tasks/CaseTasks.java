@@ -42,7 +42,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {
-      ReviewProgress progress = ReviewProgress.of(review, assessment.about());
+      ReviewProgress progress = ReviewProgress.withoutClockOrPhase(review);
       StepTasks stepTasks = new StepTasks(caseFile, assessment, review, pending);
       List<Task> steps =
           stepTasks.all().stream()

@@ -59,7 +59,11 @@ record StepTasks(
   List<Task> packs() {
     MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
     return review.steps().stream()
-        .filter(status -> !status.isDone() && meetings.isTakenAtMeeting(status))
+        .filter(
+            status ->
+                status.planned().isPresent()
+                    && !status.isDone()
+                    && meetings.isTakenAtMeeting(status))
         .filter(status -> meetings.appointment(status, this::vacancies).isEmpty())
         .flatMap(status -> meetings.pack(status).stream())
         .toList();
@@ -298,7 +302,7 @@ record StepTasks(
    */
   private Optional<StepStatus> awaitedReturns(Step step) {
     List<Step> steps = review.type().steps();
-    int index = steps.indexOf(step);
+    int index = review.type().positionOf(step.id());
     if (index < 1 || !(step instanceof Step.Obligation)) {
       return Optional.empty();
     }

@@ -67,7 +67,7 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         clock.map(ProgressProjector::fit),
         ReviewTimeliness.of(review),
         fit(progress.phase().orElse("")),
-        NationalDeadline.of(review, assessment).map(NationalDeadline::due),
+        NationalDeadline.of(review, assessment, progress.clock()).map(NationalDeadline::due),
         review.steps().stream()
             .anyMatch(step -> step.doneOutside() && review.type().asksForReturn(step.step())));
   }

@@ -109,6 +109,9 @@ public final class Appointments {
    * Permission checks use this view.
    */
   public Appointments at(Instant moment) {
+    if (left.isEmpty()) {
+      return this;
+    }
     LocalDate day = LondonTime.dayOf(moment);
     Predicate<Appointment> gone = a -> a.isActiveOn(day) && !a.isActiveAt(moment);
     return left.stream().noneMatch(gone)
