@@ -21,9 +21,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.Store;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
-import org.candour.deploy.demo.DemoSeeder;
-import org.candour.deploy.demo.NoOpFilesAndPacks;
+import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.ReviewType;
@@ -64,12 +62,10 @@ final class CandourSide implements BenchmarkedEngine {
   private final InstantSource clock = () -> Instant.now().plusSeconds(60 * minutes.get());
   private volatile Casework casework;
 
-  CandourSide(Store store) {
-    this.store = store;
+  CandourSide(InstallationFixture installation) {
+    DemoFixture.seed(installation, Instant.now().minus(Duration.ofHours(1)));
+    this.store = installation.store();
     this.casework = new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), clock);
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
-    new DemoSeeder(null, provisioner, casework, new NoOpFilesAndPacks(), clock).open();
   }
 
   private static CaseCommand step(String review, String step, Map<String, Value> answers) {

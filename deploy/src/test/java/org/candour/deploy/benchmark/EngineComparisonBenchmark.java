@@ -114,7 +114,7 @@ class EngineComparisonBenchmark {
   @Test
   void both_by_turns() throws Exception {
     try (InstallationFixture database = InstallationFixture.start();
-        BenchmarkedEngine candour = new CandourSide(database.store());
+        BenchmarkedEngine candour = new CandourSide(database);
         BenchmarkedEngine flowable = flowable(database.database().owner())) {
       DatabaseClient server = new DatabaseClient(database.home().folder());
       // enough memory for both, or the engine with larger cases would wait for the disk

@@ -85,13 +85,18 @@ public final class DemoFixture implements AutoCloseable {
     if (original == null) {
       // The database stays open, so that no test reuses it.
       InstallationFixture installation = InstallationFixture.create();
-      assertThat(new DemoFixture(installation, SEEDED).seeder.open())
-          .as("scripts that stopped early")
-          .isEmpty();
+      seed(installation, SEEDED);
       installation.store().close();
       original = installation.database();
     }
     return original;
+  }
+
+  /** Seeds the whole demo, with its files, and fails if a script stops early. */
+  public static void seed(InstallationFixture installation, Instant start) {
+    assertThat(new DemoFixture(installation, start).seeder.open())
+        .as("scripts that stopped early")
+        .isEmpty();
   }
 
   void advance(Duration time) {
