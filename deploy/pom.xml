@@ -126,6 +126,15 @@
       <artifactId>archunit</artifactId>
     </dependency>
     <dependency>
+      <!-- the page budget uses it to count how often a case is assessed -->
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.glassfish.jersey.core</groupId>
       <artifactId>jersey-common</artifactId>
       <scope>test</scope>

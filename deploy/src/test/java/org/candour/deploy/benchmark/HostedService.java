@@ -114,7 +114,7 @@ record HostedService(
     }
   }
 
-  private static void publishFramework(Store store, PartnershipId copy) {
+  static void publishFramework(Store store, PartnershipId copy) {
     store.inTransaction(
         tx -> {
           for (StoredFramework model : tx.partnerships().frameworks(MODEL)) {

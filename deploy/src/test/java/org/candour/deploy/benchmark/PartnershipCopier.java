@@ -25,21 +25,7 @@ import org.candour.domain.tenancy.PersonId;
  * its own people. The journals keep the hashes of the originals, so {@code verify} rejects them.
  */
 final class PartnershipCopier {
-  /** The tables that hold a case, each with its case id column. */
-  private static final Map<String, String> CASE_TABLES =
-      Map.ofEntries(
-          Map.entry("subject", "id"),
-          Map.entry("journal_entry", "subject"),
-          Map.entry("personal_value", "subject"),
-          Map.entry("review_case", "id"),
-          Map.entry("case_party", "case_id"),
-          Map.entry("case_action", "case_id"),
-          Map.entry("case_summary", "subject"),
-          Map.entry("finding", "case_id"),
-          Map.entry("due", "subject"),
-          Map.entry("review_progress", "subject"),
-          Map.entry("open_task", "subject"));
-
+  /** The tables that are copied for each partnership, but not for each added case. */
   private static final List<String> OTHER_TABLES =
       List.of(
           "partnership",
@@ -47,7 +33,6 @@ final class PartnershipCopier {
           "person",
           "appointment",
           "reference_counter",
-          "case_exclusion",
           "meeting",
           "meeting_item",
           "item_guest",
@@ -61,14 +46,26 @@ final class PartnershipCopier {
   /** One case in this many is open. */
   static final int OPEN_ONE_IN = 10;
 
+  /** The condition on {@code past_review} for one that has ended and has no action left to do. */
+  static final String FINISHED_IMPORT =
+      "state = 'FINISHED' and (partnership, id) not in (select partnership, review_id"
+          + " from past_item where kind = 'ACTION' and done_on is null)";
+
   private static final String MODEL = SmallHeapService.PARTNERSHIP;
   private static final String MODEL_JOURNAL = Ids.ofPartnership(new PartnershipId(MODEL));
 
   /** Ends each person's id in the template, and is replaced by the number of the copy. */
   private static final String MARKER = "-copy0";
 
+  /** Begins the name of each table of the template. */
+  private static final String TEMPLATE = "template_";
+
   private final DatabaseLogin owner;
   private final Map<String, List<Column>> tables = new TreeMap<>();
+
+  /** The tables that hold a case, each with its case id column. */
+  private final Map<String, String> caseTables =
+      new TreeMap<>(Map.of("subject", "id", "review_case", "id"));
 
   private record Column(String name, boolean isText) {}
 
@@ -91,6 +88,7 @@ final class PartnershipCopier {
   /** Writes copies 1 to {@code copies}, without frameworks, each with at least this many cases. */
   void copy(int copies, int casesEach) throws Exception {
     try (Connection connection = connect()) {
+      findTables(connection);
       createTemplate(connection);
       addCases(connection, casesEach);
       Map<String, String> inserts = new TreeMap<>();
@@ -106,6 +104,82 @@ final class PartnershipCopier {
         execute(connection, "drop table template_" + table);
         execute(connection, "analyze table " + table);
       }
+    }
+  }
+
+  /**
+   * Multiplies the closed cases and the finished imported reviews of a copy, after {@link #copy}.
+   * The added ones sort as the oldest.
+   */
+  void multiplyHistory(int copy, int times) throws SQLException {
+    String partnership = partnership(copy).value();
+    try (Connection connection = connect()) {
+      List<String> triggers = dropUpdateTriggers(connection);
+      List<Model> closed = models(connection, "", partnership, "concluded");
+      Model original = closed.get(closed.size() - 1);
+      copyCase(
+          connection,
+          "",
+          partnership,
+          original,
+          "00",
+          "seq_1_to_%d where true".formatted(closed.size() * (times - 1)));
+      multiplyPastReviews(connection, partnership, times);
+      for (String trigger : triggers) {
+        execute(connection, trigger);
+      }
+    }
+  }
+
+  private void multiplyPastReviews(Connection connection, String partnership, int times)
+      throws SQLException {
+    List<String> finished =
+        strings(
+            connection,
+            "select id from past_review where partnership = '%s' and %s"
+                .formatted(partnership, FINISHED_IMPORT));
+    for (Map.Entry<String, String> table :
+        Map.of("past_review", "id", "past_item", "review_id").entrySet()) {
+      Map<String, String> changed =
+          Map.of(
+              table.getValue(),
+              "concat(lpad(seq, 4, '0'), substr(%s, 5))".formatted(table.getValue()),
+              "reference",
+              "concat(reference, '-', seq)");
+      execute(
+          connection,
+          insert(
+                  table.getKey(),
+                  table.getKey(),
+                  column -> changed.getOrDefault(column.name(), column.name()))
+              + " from %s, seq_2_to_%d where partnership = '%s' and %s in ('%s')"
+                  .formatted(
+                      table.getKey(),
+                      times,
+                      partnership,
+                      table.getValue(),
+                      String.join("', '", finished)));
+    }
+  }
+
+  /** A table holds a case if its key starts with one, so a new projection is copied too. */
+  private void findTables(Connection connection) throws SQLException {
+    for (String row :
+        strings(
+            connection,
+            "select concat(table_name, ' ', column_name) from information_schema.statistics"
+                + " where table_schema = database() and index_name = 'PRIMARY'"
+                + " and seq_in_index = 2 and column_name in ('subject', 'case_id')"
+                // a referred text is rare, so it must not multiply with its case
+                + " and table_name <> 'disclosure_task'")) {
+      String[] tableAndColumn = row.split(" ", 2);
+      if (!OTHER_TABLES.contains(tableAndColumn[0])) {
+        caseTables.put(tableAndColumn[0], tableAndColumn[1]);
+      }
+    }
+    for (String table :
+        Stream.concat(caseTables.keySet().stream(), OTHER_TABLES.stream()).toList()) {
+      tables.put(table, columns(connection, table));
     }
   }
 
@@ -137,9 +211,7 @@ final class PartnershipCopier {
   private void createTemplate(Connection connection) throws SQLException {
     List<String> people =
         strings(connection, "select person from person where partnership = '" + MODEL + "'");
-    for (String table :
-        Stream.concat(CASE_TABLES.keySet().stream(), OTHER_TABLES.stream()).toList()) {
-      tables.put(table, columns(connection, table));
+    for (String table : tables.keySet()) {
       execute(connection, "create table template_%1$s like %1$s".formatted(table));
       execute(
           connection,
@@ -176,43 +248,64 @@ final class PartnershipCopier {
   }
 
   private void addCases(Connection connection, int cases) throws SQLException {
-    List<Model> open = models(connection, "= 'open'");
-    List<Model> ended = models(connection, "= 'concluded'");
+    List<Model> open = models(connection, TEMPLATE, MODEL, "open");
+    List<Model> ended = models(connection, TEMPLATE, MODEL, "concluded");
     int existing = open.size() + ended.size();
-    connection.setAutoCommit(false);
-    for (int number = existing; number < cases; number++) {
-      Model model =
-          number % OPEN_ONE_IN == 0
-              ? open.get(number / OPEN_ONE_IN % open.size())
-              : ended.get(number % ended.size());
-      Model copy = new Model("01%024d".formatted(number), "COPY-" + number);
-      for (Map.Entry<String, String> table : CASE_TABLES.entrySet()) {
-        execute(
-            connection,
-            insert(
-                    "template_" + table.getKey(),
-                    table.getKey(),
-                    column -> inCase(column, model, copy))
-                + " from template_%s where partnership = '%s' and %s = '%s'"
-                    .formatted(table.getKey(), MODEL, table.getValue(), model.id()));
-      }
+    if (existing >= cases) {
+      return;
     }
-    connection.setAutoCommit(true);
+    String numbers = "seq_%d_to_%d where ".formatted(existing, cases - 1);
+    for (int index = 0; index < open.size(); index++) {
+      String turn =
+          "seq mod %1$d = 0 and seq div %1$d mod %2$d = %3$d"
+              .formatted(OPEN_ONE_IN, open.size(), index);
+      copyCase(connection, TEMPLATE, MODEL, open.get(index), "01", numbers + turn);
+    }
+    for (int index = 0; index < ended.size(); index++) {
+      String turn =
+          "seq mod %d <> 0 and seq mod %d = %d".formatted(OPEN_ONE_IN, ended.size(), index);
+      copyCase(connection, TEMPLATE, MODEL, ended.get(index), "01", numbers + turn);
+    }
   }
 
-  private static String inCase(Column column, Model model, Model copy) {
-    return column.isText()
-        ? "replace(replace(%s, '%s', '%s'), '%s', '%s')"
-            .formatted(column.name(), model.id(), copy.id(), model.reference(), copy.reference())
-        : column.name();
+  /**
+   * Copies a case within its partnership.
+   *
+   * @param era the first two characters of the copies' ids
+   * @param numbers a sequence table and its condition, with a row for each copy
+   */
+  private void copyCase(
+      Connection connection,
+      String tablePrefix,
+      String partnership,
+      Model model,
+      String era,
+      String numbers)
+      throws SQLException {
+    String replaced =
+        "replace(replace(%%s, '%s', concat('%s', lpad(seq, 24, '0'))), '%s', concat('COPY-%s-', seq))"
+            .formatted(model.id(), era, model.reference(), era);
+    for (Map.Entry<String, String> table : caseTables.entrySet()) {
+      String name = tablePrefix + table.getKey();
+      execute(
+          connection,
+          insert(
+                  name,
+                  table.getKey(),
+                  column -> column.isText() ? replaced.formatted(column.name()) : column.name())
+              + " from %s, %s and partnership = '%s' and %s = '%s' order by seq"
+                  .formatted(name, numbers, partnership, table.getValue(), model.id()));
+    }
   }
 
-  private static List<Model> models(Connection connection, String status) throws SQLException {
+  private static List<Model> models(
+      Connection connection, String tablePrefix, String partnership, String status)
+      throws SQLException {
     return strings(
             connection,
-            "select concat(id, ' ', reference) from template_review_case where not matter and status "
-                + status
-                + " order by id")
+            ("select concat(id, ' ', reference) from %sreview_case"
+                    + " where partnership = '%s' and not matter and status = '%s' order by id")
+                .formatted(tablePrefix, partnership, status))
         .stream()
         .map(row -> row.split(" ", 2))
         .map(row -> new Model(row[0], row[1]))
@@ -292,7 +385,7 @@ final class PartnershipCopier {
     }
   }
 
-  private static void execute(Connection connection, String sql) throws SQLException {
+  static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }

@@ -20,6 +20,7 @@ import org.candour.application.reviews.publication.PublicationService;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.database.TestDatabase;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public final class DemoFixture implements AutoCloseable {
   /** Where the clock of each copy starts. It gains a millisecond whenever it is read. */
   public static final Instant START = Instant.parse("2026-06-10T09:10:00Z");
 
+  public static final FileStorageConfig STORAGE =
+      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+
   private static final Instant SEEDED = Instant.parse("2026-06-10T09:00:00Z");
   private static @Nullable TestDatabase original;
 
@@ -38,8 +42,7 @@ public final class DemoFixture implements AutoCloseable {
   public final InstantSource clock;
   public final ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
   public final Casework casework;
-  final FileStorageConfig storage =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+  final FileStorageConfig storage = STORAGE;
   final AttachmentService attachments;
   final PackWorkTrigger packTrigger = new PackWorkTrigger();
   final PackService packs;
@@ -79,6 +82,24 @@ public final class DemoFixture implements AutoCloseable {
     TestDatabase database = TestDatabase.migrated();
     database.copyFrom(original(), List.of(partnerships));
     return new DemoFixture(InstallationFixture.on(database), START);
+  }
+
+  /** Writes one partnership as a new demo does, with its imported history, learning and reports. */
+  public static DemoFixture withHistory(TestDatabase database, PartnershipId partnership)
+      throws Exception {
+    DemoFixture demo = new DemoFixture(InstallationFixture.on(database), SEEDED);
+    DemoPartnershipWriter writer =
+        new DemoPartnershipWriter(
+            null, demo.installation.store(), InstallationFixture.TEXTS, demo.clock, demo.storage);
+    assertThat(writer.write(partnership)).as("scripts that stopped early").isEmpty();
+    return demo;
+  }
+
+  /** Runs the case scripts in {@code demonstration/NAME.yaml}. */
+  public void runScripts(PartnershipId partnership, String name) {
+    assertThat(seeder.runScripts(partnership, DemoDataFiles.read(name)))
+        .as("scripts that stopped early")
+        .isEmpty();
   }
 
   private static synchronized TestDatabase original() throws Exception {

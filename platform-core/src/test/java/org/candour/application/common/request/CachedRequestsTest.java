@@ -17,8 +17,6 @@ import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.command.TenantUser;
-import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.domain.criteria.Value;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -28,25 +26,6 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("With the assessment cache")
 class CachedRequestsTest {
-  @Test
-  void a_members_repeated_case_lists_and_home_page_need_no_assessment(TestStore db) {
-    CachedCaseFixture fixture = new CachedCaseFixture(db);
-    Casework node = fixture.second;
-    TenantUser member = fixture.user("nurse");
-    Runnable reads =
-        () -> {
-          assertThat(node.lists().cases(member, "", 1).rows()).hasSize(1);
-          assertThat(node.actions().list(member, ActionSearchCriteria.open(), 1).rows()).hasSize(1);
-          assertThat(node.home().viewWithAttention(member)).isPresent();
-          assertThat(node.cases().view(member, fixture.reference)).isPresent();
-          assertThat(node.overview().view(member, fixture.reference)).isPresent();
-        };
-
-    assertThat(AssessmentCounter.during(reads)).isOne();
-    fixture.now = fixture.now.plusSeconds(30);
-    assertThat(AssessmentCounter.during(reads)).isZero();
-  }
-
   @Test
   void each_entry_needs_one_assessment_which_the_next_read_reuses(TestStore db) {
     CachedCaseFixture fixture = new CachedCaseFixture(db);

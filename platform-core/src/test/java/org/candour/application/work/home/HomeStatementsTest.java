@@ -81,22 +81,7 @@ class HomeStatementsTest {
   }
 
   @Test
-  void are_at_most_20_for_the_business_unit(TestStore db) {
-    PanelFixture at = PanelFixture.appointed(db);
-    toConfirm(at);
-
-    List<String> sent = repeated(at, "manager");
-
-    assertThat(sent).hasSizeLessThanOrEqualTo(20);
-    assertThat(sent)
-        .filteredOn(sql -> sql.contains("from case_action") && !sql.startsWith("select exists"))
-        .hasSize(1);
-    assertThat(sent).filteredOn(sql -> sql.contains("from review_progress")).hasSize(2);
-    assertThat(sent).filteredOn(sql -> sql.contains("from draft ")).hasSize(1);
-  }
-
-  @Test
-  void are_at_most_22_for_a_member_however_many_records_they_have_to_confirm(TestStore db) {
+  void do_not_grow_with_the_records_that_a_member_has_to_confirm(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     List<String> open = List.of(toConfirm(at), toConfirm(at));
     List<String> forTwo = repeated(at, "nurse");
@@ -110,7 +95,7 @@ class HomeStatementsTest {
                 new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
                 CommandOptions.now()));
 
-    assertThat(repeated(at, "nurse")).hasSameSizeAs(forTwo).hasSizeLessThanOrEqualTo(22);
+    assertThat(repeated(at, "nurse")).hasSameSizeAs(forTwo);
     assertThat(at.casework().home().view(at.user("nurse")).orElseThrow().pending().records())
         .extracting(ListRows.ToConfirm::reference)
         .containsExactlyInAnyOrderElementsOf(open);
