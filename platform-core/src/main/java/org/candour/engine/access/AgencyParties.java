@@ -1,6 +1,7 @@
 package org.candour.engine.access;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.framework.FrameworkHistory;
@@ -67,11 +68,21 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
 
   /** Returns the body that decides a review. */
   static Stream<String> decidingBody(ReviewType type) {
-    return type.steps().stream()
-        .filter(Step.Decision.class::isInstance)
-        .map(Step::owner)
-        .flatMap(AgencyParties::body)
-        .limit(1);
+    return type
+        .derivedFromSteps(DecidingBody.class, () -> DecidingBody.among(type.steps()))
+        .id()
+        .stream();
+  }
+
+  private record DecidingBody(Optional<String> id) {
+    static DecidingBody among(List<Step> steps) {
+      return new DecidingBody(
+          steps.stream()
+              .filter(Step.Decision.class::isInstance)
+              .map(Step::owner)
+              .flatMap(AgencyParties::body)
+              .findFirst());
+    }
   }
 
   private static Stream<String> body(Owner owner) {

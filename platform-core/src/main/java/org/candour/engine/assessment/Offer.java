@@ -21,9 +21,9 @@ public record Offer(
     List<Choice> options,
     List<PathwayQuestion> questions) {
   public Offer {
-    refused = List.copyOf(refused);
-    options = List.copyOf(options);
-    questions = List.copyOf(questions);
+    refused = LazyList.orCopy(refused);
+    options = LazyList.orCopy(options);
+    questions = LazyList.orCopy(questions);
   }
 
   /** The kinds of action on a review. */
@@ -61,7 +61,8 @@ public record Offer(
             step,
             label,
             refused,
-            options.stream().map(o -> o.refusing(besides(more.apply(o)))).toList(),
+            new LazyList<>(
+                () -> options.stream().map(o -> o.refusing(besides(more.apply(o)))).toList()),
             questions)
         : this;
   }

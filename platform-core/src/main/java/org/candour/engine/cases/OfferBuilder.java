@@ -21,6 +21,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.StepStatus;
@@ -118,8 +119,10 @@ record OfferBuilder(
    */
   private boolean plansDay(Step step) {
     boolean atMeeting = step instanceof Step.Decision && step.owner() instanceof Owner.OfBody;
-    boolean keptOff =
-        step.limits().stream().map(TimeLimit::shape).anyMatch(OfferBuilder::excludesDays);
+    boolean keptOff = false;
+    for (TimeLimit limit : step.limits()) {
+      keptOff |= excludesDays(limit.shape());
+    }
     return !atMeeting && (keptOff || type.countsFromPlanOf(step.id()));
   }
 
@@ -168,14 +171,15 @@ record OfferBuilder(
     return offer(Act.PLAN_MEETING, status, "Book a meeting: " + name, List.of()).withoutQuestions();
   }
 
+  /** Most offers are never shown, so their reasons and questions are worked out on first use. */
   private Offer offer(Act act, StepStatus status, String label, List<Offer.Choice> options) {
     return new Offer(
         act,
         status.step().id(),
         label,
-        blockingReasons(act, status),
+        new LazyList<>(() -> blockingReasons(act, status)),
         options,
-        applicableQuestions(status.step()));
+        new LazyList<>(() -> applicableQuestions(status.step())));
   }
 
   /** Only immediate acts can be too early; a plan can be made for a later day. */

@@ -42,6 +42,16 @@ public record Handover(ReviewStatus review, Step.Obligation step, KnownEntry ent
     return handovers;
   }
 
+  /** Whether an entry completes a duty that puts an item on an agenda, whatever its answer. */
+  public static boolean mayBe(JournalEntry entry, Assessment assessment) {
+    return entry.event() instanceof ProgressEvent.StepDone done
+        && assessment
+            .review(done.review())
+            .map(ReviewStatus::type)
+            .flatMap(type -> type.step(done.step()).filter(step -> !bodies(type, step).isEmpty()))
+            .isPresent();
+  }
+
   /** A later answer, such as "Not needed", passes nothing on. */
   private static boolean givesFirstAnswer(ProgressEvent.StepDone done, Step.Obligation step) {
     return done.answer().equals(step.answers().stream().findFirst().map(answer -> answer.id()));

@@ -2,6 +2,7 @@ package org.candour.engine.validation;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +46,7 @@ public record Authority(Optional<Framework> framework, Appointments appointments
 
   /** Returns whether the person is in the business unit, which records on behalf of others. */
   public boolean isBusinessUnit(PersonId person) {
-    return postsOf(person).stream().anyMatch(businessUnitPosts()::contains);
+    return !Collections.disjoint(postsOf(person), businessUnitPosts());
   }
 
   /**
@@ -85,7 +86,7 @@ public record Authority(Optional<Framework> framework, Appointments appointments
 
   /** Returns whether the person is a scrutineer. */
   public boolean isScrutineer(PersonId person) {
-    return postsOf(person).stream().anyMatch(scrutineerPosts()::contains);
+    return !Collections.disjoint(postsOf(person), scrutineerPosts());
   }
 
   /**

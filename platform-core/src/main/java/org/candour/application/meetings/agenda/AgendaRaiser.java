@@ -45,7 +45,7 @@ public record AgendaRaiser(CommandContext context) {
       Assessment assessment,
       List<JournalEntry> journal,
       List<JournalEntry> appended) {
-    if (appended.stream().noneMatch(entry -> entry.event() instanceof ProgressEvent.StepDone)) {
+    if (appended.stream().noneMatch(entry -> Handover.mayBe(entry, assessment))) {
       return;
     }
     List<Handover> all = Handover.in(assessment, journal);
