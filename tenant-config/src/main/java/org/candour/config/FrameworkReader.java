@@ -85,6 +85,18 @@ public final class FrameworkReader {
         .map(tree -> unvalidated(cachedStructure(yaml, tree)));
   }
 
+  /**
+   * Reads a text that was validated when it was published, without the semantic checks, the
+   * examples or the cache. Empty if it needs normalising or has an error, which {@link #read}
+   * handles.
+   */
+  public Optional<Framework> readPublished(byte[] yaml) {
+    return NormalisedDocument.ifAlreadyNormal(yaml)
+        .map(document -> parseStructure(document.tree(), new ErrorCollector()))
+        .filter(structure -> structure.errors().hasNoErrors())
+        .map(Structure::framework);
+  }
+
   /** Returns the date by which a framework is to be reviewed, if it gives one. */
   public Optional<LocalDate> reviewDate(String yaml) {
     return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), new ErrorCollector())

@@ -59,6 +59,25 @@ public record NormalisedDocument(String text, YamlTree tree) {
                     .map(tree -> new NormalisedDocument(text, tree)));
   }
 
+  /** Parses a published document, without the cache. Empty if it has errors or would be changed. */
+  static Optional<NormalisedDocument> ifAlreadyNormal(byte[] saved) {
+    if (saved.length > BoundedYamlParser.MAX_BYTES) {
+      return Optional.empty();
+    }
+    ErrorCollector errors = new ErrorCollector();
+    return SavedTextCleaner.of(saved, errors)
+        .filter(text -> errors.hasNoErrors())
+        .flatMap(
+            text ->
+                BoundedYamlParser.parsePublished(text)
+                    .map(tree -> new NormalisedDocument(text, tree)))
+        .filter(
+            document ->
+                SpellingNormaliser.published()
+                    .normalise(document.text(), document.tree())
+                    .isEmpty());
+  }
+
   private static Normalised normalise(byte[] saved) {
     ErrorCollector errors = new ErrorCollector();
     return new Normalised(

@@ -78,7 +78,8 @@ final class SchemaSpellings {
 
     /** Returns the canonical value, if {@code word} is a variant spelling of one allowed here. */
     Optional<String> canonicalValue(String word) {
-      if (words.containsValue(word) || matches(word)) {
+      boolean isFreeText = words.isEmpty() && (anyText || patterns.isEmpty());
+      if (isFreeText || words.containsValue(word) || matches(word)) {
         return Optional.empty();
       }
       Optional<String> known =

@@ -11,6 +11,7 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
+import org.candour.application.common.store.Store;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -23,6 +24,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 
@@ -38,6 +40,12 @@ record AppointmentBackfill(PartnershipJournal people) {
               new EntryFlag(
                   EntryFlag.Kind.NOTE, Optional.empty(), "Imported from earlier records.")),
           Map.of());
+
+  /** Returns whether there are appointments but no journal. It does not need the policy. */
+  static boolean isNeeded(PartnershipId partnership, Store.Tx tx) {
+    return tx.journals().newest(partnership, Ids.ofPartnership(partnership), 1, 0).isEmpty()
+        && !tx.appointments().all(partnership).isEmpty();
+  }
 
   /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */
   boolean run() {

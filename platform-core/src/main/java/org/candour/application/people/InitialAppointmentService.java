@@ -40,10 +40,12 @@ import org.candour.engine.validation.Proposal;
 @SingletonBean
 public class InitialAppointmentService {
 
+  private final Store store;
   private final CommandRunner runner;
 
   @Inject
   public InitialAppointmentService(Store store, ReferenceDataCache cache, InstantSource clock) {
+    this.store = store;
     this.runner = new CommandRunner(store, cache, clock);
   }
 
@@ -95,10 +97,11 @@ public class InitialAppointmentService {
    * to write or it has already been done.
    */
   public boolean backfillJournal(PartnershipId partnership) {
-    return runner.found(
-        partnership,
-        (data, tx, now) ->
-            new AppointmentBackfill(new PartnershipJournal(partnership, tx, data, now)).run());
+    return store.inTransactionWithRetry(tx -> AppointmentBackfill.isNeeded(partnership, tx))
+        && runner.found(
+            partnership,
+            (data, tx, now) ->
+                new AppointmentBackfill(new PartnershipJournal(partnership, tx, data, now)).run());
   }
 
   private static String reasons(Outcome<?> outcome) {

@@ -288,6 +288,11 @@ public class YamlPolicyTexts implements PolicyTextService {
   }
 
   @Override
+  public Framework published(ByteString text) {
+    return new FrameworkReader().readPublished(text.array()).orElseGet(() -> framework(text));
+  }
+
+  @Override
   public Framework framework(ByteString text) {
     FrameworkReadResult reading = new FrameworkReader().read(text.array());
     return reading

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.error.SourceLocation;
@@ -65,7 +66,8 @@ public final class BoundedYamlParser {
   /** Parses a text. On failure, adds the errors to {@code defects} and returns empty. */
   public static Optional<YamlTree> parse(String text, ErrorCollector errors) {
     Parsed parsed =
-        TextCache.SHARED.get(Parsed.class, text, () -> parseUncached(text, event -> {}));
+        TextCache.SHARED.get(
+            Parsed.class, text, () -> parseUncached(text, event -> {}, UnaryOperator.identity()));
     errors.addAll(parsed.errors());
     return parsed.tree();
   }
@@ -78,24 +80,38 @@ public final class BoundedYamlParser {
     if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       return Optional.empty();
     }
-    Parsed fresh = parseUncached(text, listener);
+    Parsed fresh = parseUncached(text, listener, UnaryOperator.identity());
     Parsed parsed = TextCache.SHARED.get(Parsed.class, text, () -> fresh);
     return parsed.tree().filter(tree -> parsed.errors().hasNoErrors());
   }
 
-  private static Parsed parseUncached(String text, Consumer<Event> listener) {
+  /**
+   * Parses a published policy without caching its tree. Its strings are interned, because they are
+   * kept for long and most policies share their wording with a template. Returns empty if there is
+   * any error.
+   */
+  public static Optional<YamlTree> parsePublished(String text) {
+    Parsed parsed = parseUncached(text, event -> {}, String::intern);
+    return parsed.tree().filter(tree -> parsed.errors().hasNoErrors());
+  }
+
+  private static Parsed parseUncached(
+      String text, Consumer<Event> listener, UnaryOperator<String> retained) {
     PARSES.increment();
     ErrorCollector errors = new ErrorCollector();
-    return new Parsed(buildTree(text, listener, errors), errors);
+    return new Parsed(buildTree(text, listener, retained, errors), errors);
   }
 
   private static Optional<YamlTree> buildTree(
-      String text, Consumer<Event> listener, ErrorCollector errors) {
+      String text,
+      Consumer<Event> listener,
+      UnaryOperator<String> retained,
+      ErrorCollector errors) {
     LoadSettings settings = LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
     LineIndex lines = new LineIndex(text);
     SyntaxErrorExplainer cause = new SyntaxErrorExplainer(lines, errors);
     try {
-      return new YamlTreeBuilder(errors, lines)
+      return new YamlTreeBuilder(errors, lines, retained)
           .build(new Parse(settings).parseString(text), listener);
     } catch (MarkedYamlEngineException e) {
       cause.explain(e);

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
@@ -40,6 +41,7 @@ final class YamlTreeBuilder {
 
   private final ErrorCollector errors;
   private final LineIndex lines;
+  private final UnaryOperator<String> retained;
   private final Deque<CollectionNodeBuilder> open = new ArrayDeque<>();
   private Optional<YamlNode> root = Optional.empty();
   private int documents;
@@ -51,7 +53,12 @@ final class YamlTreeBuilder {
    */
   private boolean cut;
 
-  YamlTreeBuilder(ErrorCollector errors, LineIndex lines) {
+  /**
+   * Creates a builder whose tree holds, for each key and text, the equal string that {@code
+   * retained} gives.
+   */
+  YamlTreeBuilder(ErrorCollector errors, LineIndex lines, UnaryOperator<String> retained) {
+    this.retained = retained;
     this.errors = errors;
     this.lines = lines;
   }
@@ -155,7 +162,7 @@ final class YamlTreeBuilder {
       errors.add(own, Kind.BAD_SIGN);
     }
     if (open.peek() instanceof CollectionNodeBuilder.OfKeys keys && keys.awaitsKey()) {
-      keys.key(scalar.getValue(), own)
+      keys.key(retained.apply(scalar.getValue()), own)
           .ifPresent(
               first ->
                   errors.add(
@@ -165,7 +172,7 @@ final class YamlTreeBuilder {
                       Integer.toString(first.line())));
     } else {
       SourceLocation location = open.isEmpty() ? own : open.element().withPath(own);
-      add(new YamlNode.Text(location, scalar.getValue()));
+      add(new YamlNode.Text(location, retained.apply(scalar.getValue())));
     }
   }
 

@@ -76,6 +76,15 @@ public interface PolicyTextService {
   Framework framework(ByteString text);
 
   /**
+   * Parses a text that was validated when it was published, which need not be validated again.
+   *
+   * @throws IllegalArgumentException if it no longer describes a framework
+   */
+  default Framework published(ByteString text) {
+    return framework(text);
+  }
+
+  /**
    * Performs a three-way merge, section by section. If both sides changed a section, the edited
    * text wins and a conflict is reported.
    */

@@ -19,7 +19,6 @@ import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
-import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
@@ -38,15 +37,14 @@ import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.PersonAccounts;
-import org.candour.proof.ByteString;
 
 /**
  * Caches each partnership's frameworks, calendars, people and appointments. Each published text is
- * parsed only once.
+ * parsed only once, when its partnership is first used.
  */
 @SingletonBean
 public class ReferenceDataCache {
-  private final Map<ByteString, Framework> byHash = new ConcurrentHashMap<>();
+
   private final Map<CalendarKey, WorkingCalendar> calendars = new ConcurrentHashMap<>();
   private final Map<PartnershipId, ReferenceData> lastRead = new ConcurrentHashMap<>();
   private final Set<PartnershipId> withCases = ConcurrentHashMap.newKeySet();
@@ -55,10 +53,12 @@ public class ReferenceDataCache {
   private final SharedJournalCache sharedJournals = new SharedJournalCache();
   private final IdentifierCache identifiers = new IdentifierCache();
   private final PolicyTextService texts;
+  private final PublishedFrameworks frameworks;
 
   @Inject
   public ReferenceDataCache(PolicyTextService texts) {
     this.texts = texts;
+    this.frameworks = new PublishedFrameworks(texts);
   }
 
   /**
@@ -204,7 +204,7 @@ public class ReferenceDataCache {
     firstCase.ifPresent(recorded -> withCases.add(partnership));
     Map<Boolean, List<Framework>> all =
         tx.partnerships().frameworks(partnership).stream()
-            .map(this::read)
+            .map(stored -> frameworks.of(partnership, stored))
             .collect(
                 Collectors.partitioningBy(framework -> withdrawn.contains(framework.version())));
     return new FrameworkHistory(
@@ -254,11 +254,6 @@ public class ReferenceDataCache {
   }
 
   private record CalendarKey(PartnershipId partnership, String region, int version) {}
-
-  /** Parses a framework, cached by its hash across all partnerships. */
-  private Framework read(StoredFramework stored) {
-    return byHash.computeIfAbsent(stored.sha256(), h -> texts.framework(stored.text()));
-  }
 
   /** Returns the current calendar, which is the newest stored version. */
   private WorkingCalendar calendar(PartnershipId partnership, String region, Store.Tx tx) {

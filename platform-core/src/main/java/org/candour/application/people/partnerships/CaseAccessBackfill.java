@@ -25,7 +25,10 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.tasks.CaseTasks;
 
-/** Backfills case projections from the journals, in small batches of one transaction each. */
+/**
+ * Backfills case projections from the journals, in small batches of one transaction each. Startup
+ * calls it for every partnership, so it loads a policy only once it has found a case to work on.
+ */
 public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
 
@@ -56,9 +59,12 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
       int named =
           store.inTransactionWithRetry(
               tx -> {
+                List<CaseRow> rows = tx.cases().withoutProjectedSubject(partnership, BATCH_SIZE);
+                if (rows.isEmpty()) {
+                  return 0;
+                }
                 Instant now = Clocks.now(clock, partnership, tx);
                 PartnershipData data = new PartnershipData(partnership, tx, cache, now);
-                List<CaseRow> rows = tx.cases().withoutProjectedSubject(partnership, BATCH_SIZE);
                 for (CaseRow row : rows) {
                   tx.cases()
                       .updateSubject(
@@ -95,10 +101,13 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
   }
 
   private List<CaseRow> projectProgress(PartnershipId partnership, String after, Store.Tx tx) {
-    Instant now = Clocks.now(clock, partnership, tx);
-    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     List<CaseRow> rows =
         tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
+    if (rows.isEmpty()) {
+      return rows;
+    }
+    Instant now = Clocks.now(clock, partnership, tx);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     List<StoredCase> cases = data.cases().inBatches(rows);
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
@@ -165,6 +174,9 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
   }
 
   void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {
+    if (cases.isEmpty()) {
+      return;
+    }
     Instant now = Clocks.now(clock, partnership, tx);
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     for (String id : cases) {
