@@ -23,6 +23,7 @@ import org.candour.application.common.store.QueueTotalsRepository;
 import org.candour.application.common.store.RateLimitRepository;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.VisitRepository;
 import org.candour.application.common.store.admin.RestoreRepository;
 import org.candour.application.common.store.admin.SandboxRepository;
 import org.candour.application.common.store.webhooks.WebhookRepository;
@@ -98,7 +99,10 @@ class GrantsTest {
           pending.withEmailsDue(TestStore.NOW, TestStore.NOW);
           pending.withWebhooksDue(TestStore.NOW);
           pending.withFilesToMaintain(List.of(fresh));
-          pending.withEmailsOrTasks(TestStore.NOW, TestStore.NOW, TestStore.NOW);
+          pending.withEmailsOrTasks("job", Duration.ofDays(1), TestStore.NOW);
+          tx.repository(VisitRepository.class)
+              .put(fresh, "job", PendingWorkTest.visitAt(fresh, TestStore.NOW));
+          tx.repository(VisitRepository.class).ofJob("job");
           for (PendingWorkRepository.Work work : PendingWorkRepository.Work.values()) {
             pending.partnershipsWith(work);
           }

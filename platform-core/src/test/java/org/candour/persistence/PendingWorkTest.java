@@ -18,6 +18,9 @@ import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.PendingWorkRepository.Work;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.StoredCalendar;
+import org.candour.application.common.store.Visit;
+import org.candour.application.common.store.VisitRepository;
+import org.candour.application.common.store.VisitRepository.StoredVisit;
 import org.candour.application.common.store.admin.ClosingRow;
 import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.common.store.files.FileRepository;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.Test;
 
 @OnDatabase
 class PendingWorkTest {
+  private static final Duration DAY = Duration.ofDays(1);
   private static final Instant LATER = TestStore.NOW.plus(Duration.ofHours(1));
 
   private static boolean lists(
@@ -163,13 +167,26 @@ class PendingWorkTest {
     assertThat(pending(db)).isEmpty();
   }
 
+  static StoredVisit visitAt(PartnershipId partnership, Instant started) {
+    PartnershipActivity seen =
+        new PartnershipActivity(partnership, TestStore.NOW, 1, Duration.ZERO);
+    return new StoredVisit(new Visit(seen, started, started.plus(DAY)), "1.0.0");
+  }
+
+  private static boolean isRechecked(TestStore db, Instant visited, Instant now) {
+    StoredVisit visit = visitAt(db.here(), visited);
+    db.run(tx -> tx.repository(VisitRepository.class).put(db.here(), "job", visit));
+    return lists(db, all -> all.withEmailsOrTasks("job", DAY, now));
+  }
+
   @Test
-  void emails_and_private_tasks_are_found_by_when_they_were_written(TestStore db) {
+  void emails_and_private_tasks_are_found_by_their_age_at_the_last_visit(TestStore db) {
     OutboxRow email = message(db, "yours");
     outbox(db, outbox -> outbox.put(db.here(), List.of(email)));
-    Instant never = LATER.plusSeconds(60);
-    assertThat(lists(db, all -> all.withEmailsOrTasks(TestStore.NOW, LATER, never))).isTrue();
-    assertThat(lists(db, all -> all.withEmailsOrTasks(LATER, never, TestStore.NOW))).isFalse();
+    Instant dayOld = TestStore.NOW.plus(DAY);
+    assertThat(isRechecked(db, LATER, dayOld.minusSeconds(1))).isFalse();
+    assertThat(isRechecked(db, LATER, dayOld)).isTrue();
+    assertThat(isRechecked(db, dayOld.plusSeconds(1), dayOld.plusSeconds(60))).isFalse();
 
     OwnNoteRow task =
         new OwnNoteRow(
@@ -181,9 +198,9 @@ class PendingWorkTest {
             Optional.of(LocalDate.of(2026, 2, 2)),
             false);
     db.run(tx -> tx.repository(NoteRepository.class).put(db.here(), task));
-    assertThat(lists(db, all -> all.withEmailsOrTasks(LATER, never, never))).isTrue();
-    assertThat(lists(db, all -> all.withEmailsOrTasks(never, never, LATER))).isTrue();
-    assertThat(lists(db, all -> all.withEmailsOrTasks(never, never, never))).isFalse();
+    assertThat(isRechecked(db, TestStore.NOW, LATER)).as("newly saved").isTrue();
+    assertThat(isRechecked(db, dayOld.plusSeconds(1), LATER.plus(DAY).minusSeconds(1))).isFalse();
+    assertThat(isRechecked(db, dayOld.plusSeconds(1), LATER.plus(DAY))).as("a day old").isTrue();
   }
 
   @Test

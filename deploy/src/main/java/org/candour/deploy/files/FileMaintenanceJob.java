@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.SweepPacer;
 
 /**
  * Background job that retries outstanding virus scans and removes the remains of unused files. Runs
@@ -17,10 +18,12 @@ public class FileMaintenanceJob implements Job {
 
   private final String node = UUID.randomUUID().toString();
   private final FileMaintenanceService maintenance;
+  private final SweepPacer pacer;
 
   @Inject
-  public FileMaintenanceJob(FileMaintenanceService maintenance) {
+  public FileMaintenanceJob(FileMaintenanceService maintenance, SweepPacer pacer) {
     this.maintenance = maintenance;
+    this.pacer = pacer;
   }
 
   @Override
@@ -35,6 +38,6 @@ public class FileMaintenanceJob implements Job {
 
   @Override
   public void run() {
-    maintenance.run(node, INTERVAL.plus(INTERVAL.dividedBy(2)));
+    maintenance.run(node, INTERVAL.plus(INTERVAL.dividedBy(2)), pacer::forEach);
   }
 }

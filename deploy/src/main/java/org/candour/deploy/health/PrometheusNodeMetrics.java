@@ -241,6 +241,13 @@ public class PrometheusNodeMetrics {
         callback ->
             jobs.statuses()
                 .forEach(job -> callback.call(job.interval().toMillis() / 1000.0, job.name())));
+    gauge(
+        "candour_job_longest_wait_seconds",
+        "The longest time by which a run of each background job has begun after it was due.",
+        "task",
+        callback ->
+            jobs.statuses()
+                .forEach(job -> callback.call(job.longestWait().toMillis() / 1000.0, job.name())));
     LastBackup backup = new LastBackup(Path.of(config.getValue("candour.home", String.class)));
     gauge(
         "candour_backup_last_success_timestamp_seconds",

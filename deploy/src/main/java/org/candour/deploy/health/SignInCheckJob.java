@@ -62,7 +62,7 @@ public class SignInCheckJob implements Job {
     }
   }
 
-  /** Uses a thread of its own, so that a provider that hangs does not hold up the other jobs. */
+  /** Uses a thread of its own, so that a provider that hangs is reported when the time is up. */
   CompletableFuture<Void> start() {
     return CompletableFuture.supplyAsync(check::availability, SignInCheckJob::inBackground)
         .orTimeout(INTERVAL.toSeconds(), TimeUnit.SECONDS)

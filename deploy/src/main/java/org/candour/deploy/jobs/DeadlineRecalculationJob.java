@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.common.cdi.SingletonBean;
@@ -14,7 +15,8 @@ import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Background job that recalculates the deadlines of open cases within seconds of a change to their
- * partnership's calendar. Runs on one node at a time and resumes unfinished work after a restart.
+ * partnership's calendar. Runs on one node at a time. {@link DeadlineCheckJob} resumes unfinished
+ * work after a restart.
  */
 @SingletonBean
 public class DeadlineRecalculationJob implements Job {
@@ -49,28 +51,45 @@ public class DeadlineRecalculationJob implements Job {
   }
 
   @Override
+  public Duration initialDelay() {
+    return Duration.ZERO;
+  }
+
+  @Override
   public void run() {
     schedule
-        .due(recalculator.acquirePartnerships(node, LEASE), recalculator::activity, clock.instant())
+        .due(recalculator.acquirePartnerships(node, LEASE), clock.instant())
         .forEach(this::recalculatePartnership);
   }
 
   /** Catches exceptions so that one partnership's failure does not block the others. */
   private void recalculatePartnership(PartnershipId partnership) {
     try {
-      List<String> cases = recalculator.next(partnership, "");
-      if (!cases.isEmpty()) {
+      if (recalculateOutdated(partnership, () -> recalculator.renewLease(node, LEASE))) {
         schedule.retry(partnership);
-        recurringDuties.rebuild(partnership);
-      }
-      while (!cases.isEmpty() && recalculator.renewLease(node, LEASE)) {
-        cases.forEach(id -> recalculateCase(partnership, id));
-        cases = recalculator.next(partnership, cases.get(cases.size() - 1));
       }
     } catch (RuntimeException e) {
       schedule.retry(partnership);
       LOG.log(Level.WARNING, e, () -> "Deadline recalculation failed for " + partnership);
     }
+  }
+
+  /**
+   * Recalculates the cases that have an earlier calendar, and returns whether there were any.
+   *
+   * @param mayContinue asked before each batch
+   */
+  boolean recalculateOutdated(PartnershipId partnership, BooleanSupplier mayContinue) {
+    List<String> cases = recalculator.next(partnership, "");
+    if (cases.isEmpty()) {
+      return false;
+    }
+    recurringDuties.rebuild(partnership);
+    while (!cases.isEmpty() && mayContinue.getAsBoolean()) {
+      cases.forEach(id -> recalculateCase(partnership, id));
+      cases = recalculator.next(partnership, cases.get(cases.size() - 1));
+    }
+    return true;
   }
 
   /**

@@ -3,15 +3,9 @@ package org.candour.deploy.jobs;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.UUID;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipActivity;
-import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.people.auth.FormDraftService;
@@ -27,41 +21,33 @@ import org.eclipse.microprofile.config.Config;
  * visited once a day.
  */
 @SingletonBean
-public class HourlyMaintenanceJob implements Job {
-  private static final Logger LOG = Logger.getLogger(HourlyMaintenanceJob.class.getName());
-  private static final Duration INTERVAL = Duration.ofHours(1);
-
-  /** Slightly under an hour, so that the lease has expired by the next run. */
-  private static final Duration LEASE = Duration.ofMinutes(55);
-
-  private final String node = UUID.randomUUID().toString();
-  private final VisitSchedule schedule = new VisitSchedule();
+public class HourlyMaintenanceJob extends SweepJob {
   private final RecurringDutyProjector recurringDuties;
   private final ErasureCleanup erasureCleanup;
   private final NoteService noteService;
   private final FormDraftService formDrafts;
   private final MailService mailService;
   private final PartnershipService partnershipService;
-  private final InstantSource clock;
+
   private final Duration sentRetention;
 
   @Inject
   public HourlyMaintenanceJob(
+      SweepRunner runner,
       RecurringDutyProjector recurringDuties,
       ErasureCleanup erasureCleanup,
       NoteService noteService,
       FormDraftService formDrafts,
       MailService mailService,
       PartnershipService partnershipService,
-      InstantSource clock,
       Config config) {
+    super(runner);
     this.recurringDuties = recurringDuties;
     this.erasureCleanup = erasureCleanup;
     this.noteService = noteService;
     this.formDrafts = formDrafts;
     this.mailService = mailService;
     this.partnershipService = partnershipService;
-    this.clock = clock;
     this.sentRetention = Duration.ofDays(config.getValue("candour.sent.kept", Long.class));
   }
 
@@ -71,32 +57,20 @@ public class HourlyMaintenanceJob implements Job {
   }
 
   @Override
-  public Duration interval() {
-    return INTERVAL;
+  protected Duration visitInterval() {
+    return Duration.ofHours(1);
   }
 
   @Override
-  public void run() {
-    Instant now = Clocks.now(clock);
-    schedule.visitDue(
-        recurringDuties.acquirePartnerships(node, LEASE), now, activity -> maintain(activity, now));
-  }
-
-  /** Catches exceptions so that one partnership's failure does not block the others. */
-  private Instant maintain(PartnershipActivity activity, Instant now) {
+  protected Instant visit(PartnershipActivity activity, Instant now) {
     PartnershipId partnership = activity.partnership();
-    try {
-      erasureCleanup.run(partnership);
-      recurringDuties.rebuild(partnership);
-      noteService.purgeLeavers(partnership);
-      formDrafts.purgeExpired(partnership);
-      mailService.purge(partnership, sentRetention);
-      partnershipService.backfillCaseProjections(partnership);
-      partnershipService.refreshTasks(partnership);
-      return activity.nextDay(now);
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "Hourly maintenance failed for " + partnership);
-      return VisitSchedule.NEXT_ROUND;
-    }
+    erasureCleanup.run(partnership);
+    recurringDuties.rebuild(partnership);
+    noteService.purgeLeavers(partnership);
+    formDrafts.purgeExpired(partnership);
+    mailService.purge(partnership, sentRetention);
+    partnershipService.backfillCaseProjections(partnership);
+    partnershipService.refreshTasks(partnership);
+    return activity.nextDay(now);
   }
 }

@@ -36,6 +36,7 @@ public class StartupInitialiser {
   private final DemoSeeder seeder;
   private final DemoSeeding seeding;
   private final HourlyMaintenanceJob hourly;
+  private final SweepRunner sweeps;
   private final JobScheduler scheduler;
   private final Instance<Job> jobs;
   private final PartnershipService partnershipService;
@@ -48,6 +49,7 @@ public class StartupInitialiser {
       DemoSeeder seeder,
       DemoSeeding seeding,
       HourlyMaintenanceJob hourly,
+      SweepRunner sweeps,
       JobScheduler scheduler,
       Instance<Job> jobs,
       PartnershipService partnershipService,
@@ -57,6 +59,7 @@ public class StartupInitialiser {
     this.seeder = seeder;
     this.seeding = seeding;
     this.hourly = hourly;
+    this.sweeps = sweeps;
     this.scheduler = scheduler;
     this.jobs = jobs;
     this.partnershipService = partnershipService;
@@ -73,12 +76,21 @@ public class StartupInitialiser {
       provisionWithRetry();
     }
     provisioner.all().forEach(this::backfillCaseAccess);
-    scheduler.runOnce(hourly); // so that the first page served is up to date
+    maintainIfQuick();
     if (demo) {
       seeding.start(Path.of(config.getValue("candour.home", String.class)));
     }
     // A job that ran sooner would not see a demo's partnerships until its next round.
     scheduler.start(jobs, seeding::awaitAll);
+  }
+
+  /** Brings a small service's first pages up to date. A large one catches up in the background. */
+  private void maintainIfQuick() {
+    try {
+      sweeps.runIfShort(hourly);
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "Maintenance failed at startup and will be retried", e);
+    }
   }
 
   /**

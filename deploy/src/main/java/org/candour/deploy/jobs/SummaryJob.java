@@ -3,32 +3,22 @@ package org.candour.deploy.jobs;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipActivity;
-import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.people.partnerships.PartnershipService;
-import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Rebuilds the summaries of cases that have changed, so that few are left for the next reader of a
- * chart or report. Nodes may overlap, because a rebuild is idempotent.
+ * chart or report.
  */
 @SingletonBean
-public class SummaryJob implements Job {
-  private static final Logger LOG = Logger.getLogger(SummaryJob.class.getName());
-
-  private final VisitSchedule schedule = new VisitSchedule();
+public class SummaryJob extends SweepJob {
   private final PartnershipService partnershipService;
-  private final InstantSource clock;
 
   @Inject
-  public SummaryJob(PartnershipService partnershipService, InstantSource clock) {
+  public SummaryJob(SweepRunner runner, PartnershipService partnershipService) {
+    super(runner);
     this.partnershipService = partnershipService;
-    this.clock = clock;
   }
 
   @Override
@@ -37,30 +27,18 @@ public class SummaryJob implements Job {
   }
 
   @Override
-  public Duration interval() {
-    return Duration.ofHours(1);
-  }
-
-  @Override
   public Duration initialDelay() {
     return Duration.ofMinutes(2);
   }
 
   @Override
-  public void run() {
-    Instant now = Clocks.now(clock);
-    schedule.visitDue(partnershipService.activity(), now, activity -> rebuild(activity, now));
+  protected Duration visitInterval() {
+    return Duration.ofHours(1);
   }
 
-  private Instant rebuild(PartnershipActivity activity, Instant now) {
-    PartnershipId partnership = activity.partnership();
-    try {
-      partnershipService.backfillSummaries(partnership);
-      return activity.nextDay(now);
-    } catch (RuntimeException e) {
-      LOG.log(
-          Level.WARNING, e, () -> "Rebuilding the case summaries of " + partnership + " failed");
-      return VisitSchedule.NEXT_ROUND;
-    }
+  @Override
+  protected Instant visit(PartnershipActivity activity, Instant now) {
+    partnershipService.backfillSummaries(activity.partnership());
+    return activity.nextDay(now);
   }
 }

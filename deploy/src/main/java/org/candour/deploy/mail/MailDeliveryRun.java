@@ -2,10 +2,16 @@ package org.candour.deploy.mail;
 
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLSocketFactory;
@@ -21,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MailDeliveryRun {
   private static final Logger LOG = Logger.getLogger(MailDeliveryRun.class.getName());
+
+  /** How often a long run looks for partnerships whose email has become due meanwhile. */
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(15);
 
   private final MailOutbox outbox;
   private final SmtpServerConfig server;
@@ -45,17 +54,28 @@ final class MailDeliveryRun {
 
   /**
    * Sends the queued emails, one from each partnership in turn, so that none waits for a backlog.
+   *
+   * @param due looks up the partnerships at the start, and again while the run lasts
+   * @return every partnership that was due
    */
-  void deliver(List<PartnershipId> partnerships) {
+  Set<PartnershipId> deliver(Supplier<List<PartnershipId>> due, InstantSource clock) {
+    Set<PartnershipId> all = new LinkedHashSet<>(due.get());
     try {
-      Deque<PartnershipId> waiting = new ArrayDeque<>(partnerships);
+      Deque<PartnershipId> waiting = new ArrayDeque<>(all);
+      Instant refreshAt = clock.instant().plus(REFRESH_INTERVAL);
       while (!waiting.isEmpty() && rate.allowsAnother()) {
+        if (!clock.instant().isBefore(refreshAt)) {
+          List<PartnershipId> found = due.get();
+          found.stream().filter(next -> !waiting.contains(next)).forEach(waiting::addFirst);
+          all.addAll(found);
+          refreshAt = clock.instant().plus(REFRESH_INTERVAL);
+        }
         PartnershipId partnership = waiting.removeFirst();
         Optional<RenderedMail> mail = outbox.next(partnership);
         if (mail.isPresent()) {
           rate.count();
           if (!deliver(mail.get())) {
-            return;
+            break;
           }
           waiting.addLast(partnership);
         }
@@ -64,6 +84,7 @@ final class MailDeliveryRun {
       Optional.ofNullable(relay).ifPresent(SmtpConnection::close);
       relay = null;
     }
+    return all;
   }
 
   /** Returns false if the connection is unusable and the run should stop. */

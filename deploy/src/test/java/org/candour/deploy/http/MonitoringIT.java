@@ -59,6 +59,7 @@ class MonitoringIT extends AbstractHttpTestCase {
     }
     for (String name :
         List.of(
+            "candour_job_longest_wait_seconds{task=tree-head-signing}",
             "candour_waiting{what=mails}",
             "candour_waiting{what=packs}",
             "candour_failed{what=mails}",

@@ -25,6 +25,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.BackgroundWork;
 import org.candour.application.Casework;
@@ -38,16 +43,19 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.PartnershipKeys;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.application.meetings.packs.PackWorkTrigger;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.webhooks.SsrfGuard;
 import org.candour.application.messaging.webhooks.WebhookOutbox;
+import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.calendar.DeadlineRecalculator;
 import org.candour.application.records.audittrail.RestoreRecovery;
 import org.candour.application.records.audittrail.TreeHeadSigner;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
@@ -57,6 +65,8 @@ import org.candour.deploy.files.FileMaintenanceJob;
 import org.candour.deploy.health.EnvironmentChecks;
 import org.candour.deploy.health.MetricsJob;
 import org.candour.deploy.mail.MailJob;
+import org.candour.deploy.mail.ReminderJob;
+import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.webhooks.WebhookJob;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -89,12 +99,22 @@ class IdleJobsTest {
   private static final Set<String> NOT_PER_PARTNERSHIP =
       Set.of("FileServicesCheckJob", "SignInCheckJob");
 
+  private static final Pattern JOB_CLASS =
+      Pattern.compile("(?<!abstract) class \\w+ (implements Job|extends SweepJob)");
+
   private static final Map<String, Runnable> JOBS = new LinkedHashMap<>();
   private static InstallationFixture own;
   private static CloseableStore store;
   private static GreenMail mailServer;
   private static Casework casework;
-  private static Instant now = START;
+  private static volatile Instant now = START;
+  private static SweepRunner sweeps;
+  private static ReferenceDataCache cache;
+  private static final SigningKey KEY = SigningKey.generate();
+  private static final AtomicInteger PARSES = new AtomicInteger();
+
+  /** With this many processors, sweeps never pause. */
+  private static final SweepPacer UNPACED = new SweepPacer(1_000);
 
   @BeforeAll
   static void start() throws Exception {
@@ -130,43 +150,49 @@ class IdleJobsTest {
     own.close();
   }
 
+  /** Replaces the jobs and everything that they hold in memory, as a restart does. */
   private static void createJobs(InstantSource clock) {
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    cache =
+        new ReferenceDataCache(
+            new YamlPolicyTexts() {
+              @Override
+              public Framework published(ByteString text) {
+                PARSES.incrementAndGet();
+                return super.published(text);
+              }
+            });
+    sweeps = new SweepRunner(store, clock, UNPACED);
     casework = new Casework(store, cache, clock);
     Config config = config();
     ByteString secret = ByteString.of(new byte[32]);
     FileStorageConfig storage = FileStorageConfig.of(new FileKeys(secret));
     RecurringDutyProjector duties = new RecurringDutyProjector(store, cache, clock);
-    TreeHeadSigner signer = new TreeHeadSigner(store, SigningKey.generate(), heads(), clock);
+    TreeHeadSigner signer = new TreeHeadSigner(store, KEY, heads(), clock);
     RestoreRecovery restore = new RestoreRecovery(store, signer, heads(), cache, clock);
+    DeadlineRecalculationJob deadlines =
+        new DeadlineRecalculationJob(new DeadlineRecalculator(store, cache, clock), duties, clock);
     for (Job job :
         List.of(
             new HourlyMaintenanceJob(
+                sweeps,
                 duties,
                 casework.erasureCleanup(),
                 casework.notes(),
                 casework.formDrafts(),
                 casework.mail(),
                 casework.partnerships(),
-                clock,
                 config),
-            new SummaryJob(casework.partnerships(), clock),
-            new DeadlineRecalculationJob(
-                new DeadlineRecalculator(store, cache, clock), duties, clock),
+            new SummaryJob(sweeps, casework.partnerships()),
+            deadlines,
+            new DeadlineCheckJob(sweeps, deadlines),
             new TreeHeadSigningJob(store, signer, restore, clock, config),
-            new MailJob(
-                new MailOutbox(store, cache, clock),
-                casework.reminders(),
-                casework.notices(),
-                casework.mail(),
-                casework.learning(),
-                clock,
-                config),
+            reminderJob(casework),
+            new MailJob(new MailOutbox(store, cache, clock), casework.notices(), clock, config),
             new WebhookJob(
                 new WebhookOutbox(store, cache, clock, new PartnershipKeys(secret)),
                 new SsrfGuard(Set.of()),
                 config),
-            new FileMaintenanceJob(new FileMaintenanceService(store, storage, clock)),
+            new FileMaintenanceJob(new FileMaintenanceService(store, storage, clock), UNPACED),
             new MetricsJob(store, new EnvironmentChecks(config)))) {
       JOBS.put(job.getClass().getSimpleName(), job::run);
     }
@@ -183,6 +209,26 @@ class IdleJobsTest {
     PackPdfGenerator packs =
         new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger());
     JOBS.put("PackBuildJob", () -> packs.run("node", true));
+  }
+
+  private static ReminderJob reminderJob(Casework services) {
+    return new ReminderJob(
+        sweeps, services.reminders(), services.mail(), services.learning(), config());
+  }
+
+  /** Restarts the node after its leases have expired. */
+  private static void restart() throws SQLException {
+    execute("update lease set held_until = '2000-01-01'");
+    createJobs(() -> now);
+  }
+
+  private static void execute(String update) throws SQLException {
+    DatabaseLogin owner = own.database().owner();
+    try (Connection connection =
+            DriverManager.getConnection(owner.url(), owner.user(), owner.password());
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate(update);
+    }
   }
 
   private static Path filesKey() {
@@ -336,7 +382,7 @@ class IdleJobsTest {
     List<String> all = new ArrayList<>();
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file).contains("implements Job")) {
+        if (JOB_CLASS.matcher(Files.readString(file)).find()) {
           all.add(file.getFileName().toString().replace(".java", ""));
         }
       }
@@ -349,12 +395,7 @@ class IdleJobsTest {
   void a_case_from_an_earlier_release_is_signed_and_projected_in_the_next_round() throws Exception {
     nextWeek();
     refer();
-    DatabaseLogin owner = own.database().owner();
-    try (Connection connection =
-            DriverManager.getConnection(owner.url(), owner.user(), owner.password());
-        Statement statement = connection.createStatement()) {
-      statement.executeUpdate("delete from review_progress"); // which that release does not write
-    }
+    execute("delete from review_progress"); // which that release does not write
 
     round(Duration.ofMinutes(1));
 
@@ -384,5 +425,165 @@ class IdleJobsTest {
 
     round(Duration.ofHours(4));
     assertThat(newestHead().counter()).isEqualTo(head + 1);
+  }
+
+  @Test
+  void a_restart_repeats_no_sweep_and_parses_no_policy() throws Exception {
+    nextWeek();
+    String visits = "select sum(to_seconds(visited_at)) from job_visit";
+    long before = number(visits);
+    PARSES.set(0);
+
+    restart();
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(
+            store,
+            cache.texts(),
+            () -> now,
+            new InitialAppointmentService(store, cache, () -> now));
+    provisioner.upgrade();
+    provisioner.all().forEach(casework.partnerships()::backfillCaseProjections);
+    round(Duration.ofMinutes(1));
+
+    assertThat(number(visits)).isPositive().isEqualTo(before);
+    assertThat(PARSES).hasValue(0);
+    assertThat(casework.partnerships().caller(HANNAH)).isPresent();
+    assertThat(casework.partnerships().caller(HANNAH)).isPresent();
+    assertThat(PARSES).hasValue(1);
+  }
+
+  /** Runs a sweep once, and returns the partnerships that it visited. */
+  private static List<PartnershipId> sweep(SweepRunner runner, String name, Runnable duringVisit) {
+    List<PartnershipId> visited = new ArrayList<>();
+    new SweepJob(runner) {
+      @Override
+      public String name() {
+        return name;
+      }
+
+      @Override
+      protected Duration visitInterval() {
+        return HOUR;
+      }
+
+      @Override
+      protected Instant visit(PartnershipActivity activity, Instant started) {
+        visited.add(activity.partnership());
+        duringVisit.run();
+        return activity.nextDay(started);
+      }
+    }.run();
+    return visited;
+  }
+
+  private static SweepRunner node(String version) {
+    return new SweepRunner(store, () -> now, UNPACED, new BuildInfo(version, "abc"));
+  }
+
+  @Test
+  void another_node_continues_a_sweep_that_was_cut_short_and_a_new_release_repeats_it()
+      throws SQLException {
+    openPartnerships(100, 102);
+    nextWeek();
+    int all = (int) number("select count(*) from partnership");
+    SweepRunner first = node("1");
+    SweepRunner second = node("1");
+    List<PartnershipId> meanwhile = new ArrayList<>();
+
+    List<PartnershipId> begun =
+        sweep(
+            first,
+            "cut-short",
+            () -> {
+              meanwhile.addAll(sweep(second, "cut-short", () -> {}));
+              first.stop(this);
+            });
+
+    assertThat(begun).hasSize(1);
+    assertThat(meanwhile).isEmpty();
+    assertThat(sweep(second, "cut-short", () -> {}))
+        .hasSize(all - 1)
+        .doesNotContainAnyElementsOf(begun);
+    assertThat(sweep(node("1"), "cut-short", () -> {})).isEmpty();
+    now = now.plusSeconds(1);
+    assertThat(sweep(node("2"), "cut-short", () -> {})).hasSize(all);
+    assertThat(sweep(second, "cut-short", () -> {})).as("the earlier release").isEmpty();
+  }
+
+  @Test
+  void a_failed_visit_stops_no_other_and_is_repeated_after_the_interval() throws SQLException {
+    openPartnerships(200, 201);
+    nextWeek();
+    AtomicInteger visits = new AtomicInteger();
+    Runnable firstFails =
+        () -> {
+          if (visits.incrementAndGet() == 1) {
+            throw new IllegalStateException("expected by the test");
+          }
+        };
+
+    List<PartnershipId> visited = sweep(sweeps, "failing", firstFails);
+
+    assertThat(visited).hasSize((int) number("select count(*) from partnership"));
+    assertThat(sweep(sweeps, "failing", firstFails)).isEmpty();
+    now = now.plus(HOUR);
+    assertThat(sweep(sweeps, "failing", firstFails)).containsExactly(visited.get(0));
+  }
+
+  /** A job's work without its waiting time. */
+  private record Eager(String name, Runnable work) implements Job {
+    @Override
+    public Duration interval() {
+      return HOUR;
+    }
+
+    @Override
+    public Duration initialDelay() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public void run() {
+      work.run();
+    }
+  }
+
+  @Test
+  void an_email_is_sent_and_a_head_signed_while_reminders_are_blocked() throws Exception {
+    nextWeek();
+    refer();
+    now = now.plus(Duration.ofDays(1));
+    reminderJob(casework).run(); // queues an email
+    refer();
+    now = now.plus(HOUR);
+    int emails = mailServer.getReceivedMessages().length;
+    long head = newestHead().counter();
+    CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+    CompletableFuture<Instant> unblock = new CompletableFuture<>();
+    InstantSource stuckClock =
+        () -> {
+          blocked.complete(true);
+          return unblock.join();
+        };
+    FutureTask<Boolean> reminders =
+        new FutureTask<>(reminderJob(new Casework(store, cache, stuckClock))::run, true);
+    FutureTask<Boolean> mail = new FutureTask<>(JOBS.get("MailJob"), true);
+    FutureTask<Boolean> signing = new FutureTask<>(JOBS.get("TreeHeadSigningJob"), true);
+    JobScheduler scheduler = new JobScheduler();
+    try {
+      scheduler.start(List.of(new Eager("reminders", reminders)), () -> {});
+      blocked.get(30, TimeUnit.SECONDS);
+      scheduler.start(List.of(new Eager("mail", mail), new Eager("signing", signing)), () -> {});
+      mail.get(60, TimeUnit.SECONDS);
+      signing.get(60, TimeUnit.SECONDS);
+
+      assertThat(reminders).isNotDone();
+      assertThat(mailServer.getReceivedMessages()).hasSizeGreaterThan(emails);
+      assertThat(newestHead().counter()).isEqualTo(head + 1);
+    } finally {
+      unblock.complete(now);
+      reminders.get(60, TimeUnit.SECONDS);
+      scheduler.stop();
+    }
   }
 }

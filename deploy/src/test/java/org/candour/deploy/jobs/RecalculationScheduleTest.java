@@ -2,11 +2,9 @@ package org.candour.deploy.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.common.store.PartnershipActivity;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
 
@@ -17,22 +15,13 @@ class RecalculationScheduleTest {
 
   private final RecalculationSchedule schedule = new RecalculationSchedule();
 
-  private Instant southWritten = START.minus(Duration.ofDays(1));
-
-  private List<PartnershipActivity> activity() {
-    return List.of(
-        new PartnershipActivity(NORTH, Instant.EPOCH, 1, Duration.ZERO),
-        new PartnershipActivity(SOUTH, southWritten, 1, Duration.ZERO));
-  }
-
   private List<PartnershipId> due(long north, int seconds) {
-    return schedule.due(
-        Map.of(NORTH, north, SOUTH, 1L), this::activity, START.plusSeconds(seconds));
+    return schedule.due(Map.of(NORTH, north, SOUTH, 1L), START.plusSeconds(seconds));
   }
 
   @Test
-  void visits_a_partnership_only_after_a_change_a_failure_or_a_day() {
-    assertThat(due(1, 0)).containsExactlyInAnyOrder(NORTH, SOUTH);
+  void visits_a_partnership_only_after_a_change_or_a_failure() {
+    assertThat(due(1, 0)).isEmpty();
     assertThat(due(1, 100)).isEmpty();
     assertThat(due(2, 105)).containsExactly(NORTH);
     assertThat(due(2, 110)).containsExactly(NORTH);
@@ -40,15 +29,5 @@ class RecalculationScheduleTest {
     schedule.retry(SOUTH);
     assertThat(due(2, 205)).containsExactly(SOUTH);
     assertThat(due(2, 4_000)).isEmpty();
-    assertThat(due(2, 90_000)).containsExactlyInAnyOrder(NORTH, SOUTH);
-  }
-
-  @Test
-  void visits_within_an_hour_a_partnership_that_an_earlier_release_may_have_written_to() {
-    due(1, 0);
-    southWritten = START.plusSeconds(50);
-
-    assertThat(due(1, 100)).isEmpty();
-    assertThat(due(1, 3_600)).containsExactly(SOUTH);
   }
 }

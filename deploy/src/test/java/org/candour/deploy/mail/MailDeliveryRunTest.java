@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
@@ -66,35 +68,7 @@ class MailDeliveryRunTest {
     int port = green.getSmtp().getPort();
     green.stop();
     try (InstallationFixture own = InstallationFixture.create()) {
-      PartnershipProvisioner provisioner =
-          new PartnershipProvisioner(
-              own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-      provisioner.open(KENT);
-      provisioner.appoint(
-          KENT,
-          List.of(
-              InitialAppointment.ofPost(
-                  HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
-      TenantUser hannah = new TenantUser(KENT, HANNAH);
-      done(
-          own.at(NOW)
-              .people()
-              .execute(
-                  hannah,
-                  new PersonCommand.NamePerson(
-                      HANNAH, "Hannah Frost", Optional.of("hannah@example.org")),
-                  CommandOptions.now()));
-      for (int i = 0; i < MEETINGS; i++) {
-        done(
-            own.at(NOW)
-                .meetings()
-                .call(
-                    hannah,
-                    "rapid-review-group",
-                    new AtInstant(NOW.plus(Duration.ofDays(20L + i))),
-                    MeetingMode.REMOTE,
-                    CommandOptions.now()));
-      }
+      TenantUser hannah = queueInvitations(own);
       runJob(own, port, NOW.plus(Duration.ofMinutes(5)));
       green = new GreenMail(new ServerSetup(port, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
       green.start();
@@ -119,13 +93,71 @@ class MailDeliveryRunTest {
     }
   }
 
+  private static TenantUser queueInvitations(InstallationFixture own) {
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(
+            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
+    provisioner.open(KENT);
+    provisioner.appoint(
+        KENT,
+        List.of(
+            InitialAppointment.ofPost(
+                HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
+    TenantUser hannah = new TenantUser(KENT, HANNAH);
+    done(
+        own.at(NOW)
+            .people()
+            .execute(
+                hannah,
+                new PersonCommand.NamePerson(
+                    HANNAH, "Hannah Frost", Optional.of("hannah@example.org")),
+                CommandOptions.now()));
+    for (int i = 0; i < MEETINGS; i++) {
+      done(
+          own.at(NOW)
+              .meetings()
+              .call(
+                  hannah,
+                  "rapid-review-group",
+                  new AtInstant(NOW.plus(Duration.ofDays(20L + i))),
+                  MeetingMode.REMOTE,
+                  CommandOptions.now()));
+    }
+    return hannah;
+  }
+
+  @Test
+  void a_long_run_takes_in_a_partnership_whose_email_becomes_due_meanwhile() throws Exception {
+    GreenMail green = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    green.start();
+    try (InstallationFixture own = InstallationFixture.create()) {
+      queueInvitations(own);
+      PartnershipId other = new PartnershipId("stockport");
+      new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW))
+          .open(other);
+      Iterator<List<PartnershipId>> due = List.of(List.of(other), List.of(KENT)).iterator();
+      AtomicLong minutes = new AtomicLong(5);
+      InstantSource slow = () -> NOW.plus(Duration.ofMinutes(minutes.incrementAndGet()));
+      MailOutbox outbox =
+          new MailOutbox(own.store(), new ReferenceDataCache(InstallationFixture.TEXTS), slow);
+
+      new MailDeliveryRun(outbox, server(green.getSmtp().getPort()), Optional.empty())
+          .deliver(() -> due.hasNext() ? due.next() : List.of(), slow);
+
+      assertEquals(MEETINGS, green.getReceivedMessages().length);
+    } finally {
+      green.stop();
+    }
+  }
+
   private static void runJob(InstallationFixture own, int port, Instant now) {
     MailOutbox outbox =
         new MailOutbox(
             own.store(),
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(now));
-    new MailDeliveryRun(outbox, server(port), Optional.empty()).deliver(List.of(KENT));
+    new MailDeliveryRun(outbox, server(port), Optional.empty())
+        .deliver(() -> List.of(KENT), InstantSource.system());
   }
 
   private static String id(MimeMessage mail) {

@@ -134,7 +134,8 @@ class NoticeDeliveryTest {
             own.store(),
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(now));
-    new MailDeliveryRun(outbox, server, Optional.empty()).deliver(List.of(KENT));
+    new MailDeliveryRun(outbox, server, Optional.empty())
+        .deliver(() -> List.of(KENT), InstantSource.system());
     own.at(now).notices().recordDelivered(KENT);
   }
 

@@ -191,8 +191,8 @@ final class ExternalDatabaseFixture implements AutoCloseable {
   }
 
   /**
-   * Returns a checksum of every table except those of the rate limits and of the signing job, which
-   * runs at startup.
+   * Returns a checksum of every table except those of the rate limits and of the jobs that run at
+   * startup.
    */
   Map<String, String> contents() throws SQLException {
     Map<String, String> all = new TreeMap<>();
@@ -200,7 +200,7 @@ final class ExternalDatabaseFixture implements AutoCloseable {
         query(
             "select table_name from information_schema.tables"
                 + " where table_schema = database() and table_name not in"
-                + " ('lease', 'pace', 'head_key', 'signed_head', 'head_leaf')")) {
+                + " ('lease', 'job_visit', 'pace', 'head_key', 'signed_head', 'head_leaf')")) {
       all.put(table, checksum(table));
     }
     return all;

@@ -15,10 +15,11 @@ import org.candour.persistence.sql.Sql;
  */
 record TableCatalogue(Map<String, List<Column>> columns) {
   /**
-   * Tables left out of an export: stored idempotent responses, and emails and webhooks that two
-   * installations would both send.
+   * Tables left out of an export: stored idempotent responses, the progress of jobs, and emails and
+   * webhooks that two installations would both send.
    */
-  private static final Set<String> NOT_EXPORTED = Set.of("reply", "outbox", "callback");
+  private static final Set<String> NOT_EXPORTED =
+      Set.of("reply", "outbox", "callback", "job_visit");
 
   private static final String FLYWAY_HISTORY = "flyway_schema_history";
 

@@ -151,16 +151,17 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   }
 
   private static ActionItem row(ResultSet row) throws SQLException {
-    return new ActionItem(
-        row.getString("reference"),
-        new ActionRow(
-            row.getString("case_id"),
-            row.getString("action"),
-            row.getString("kind"),
-            row.getString("agency"),
-            Optional.of(row.getString("person")).filter(id -> !id.isEmpty()).map(PersonId::new),
-            row.getObject("last_day", java.time.LocalDate.class),
-            State.valueOf(row.getString("state").toUpperCase(Locale.ROOT))),
-        row.getBoolean("theirs"));
+    return new ActionItem(row.getString("reference"), action(row), row.getBoolean("theirs"));
+  }
+
+  static ActionRow action(ResultSet row) throws SQLException {
+    return new ActionRow(
+        row.getString("case_id"),
+        row.getString("action"),
+        row.getString("kind"),
+        row.getString("agency"),
+        Optional.of(row.getString("person")).filter(id -> !id.isEmpty()).map(PersonId::new),
+        row.getObject("last_day", java.time.LocalDate.class),
+        State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)));
   }
 }

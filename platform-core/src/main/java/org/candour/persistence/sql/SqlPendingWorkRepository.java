@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
+import org.candour.application.common.store.Visit;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
 
@@ -69,14 +70,26 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   }
 
   @Override
-  public List<PartnershipId> withEmailsOrTasks(Instant from, Instant to, Instant tasksSince) {
-    return partnershipsWhere(
-        exists("outbox", "w.put_at between ? and ?")
-            + " or "
-            + exists(
-                "own_note",
-                "w.due_on is not null and (w.written_at between ? and ? or w.written_at >= ?)"),
-        timestamps(from, to, from, to, tasksSince));
+  public List<PartnershipId> withEmailsOrTasks(String job, Duration age, Instant now) {
+    Timestamp latest = SqlTimestamps.forComparison(now.minus(age));
+    return sql.query(
+        "select v.partnership from job_visit v where v.job = ?"
+            // only the newest such email is read, because the planner cannot use both ends
+            + " and ((select w.put_at from outbox w force index (outbox_put)"
+            + " where w.partnership = v.partnership and w.put_at <= ? order by w.put_at desc limit 1)"
+            + " >= timestampadd(second, ?, v.visited_at)"
+            + " or (select 1 from own_note w where w.partnership = v.partnership"
+            + " and w.due_on is not null and (w.written_at between timestampadd(second, ?, v.visited_at) and ?"
+            + " or w.written_at >= timestampadd(second, ?, v.visited_at)) limit 1) = 1)"
+            + " order by v.partnership",
+        row -> new PartnershipId(row.getString(1)),
+        List.of(
+            job,
+            latest,
+            -age.toSeconds(),
+            -age.toSeconds(),
+            latest,
+            -Visit.SETTLING_TIME.toSeconds()));
   }
 
   @Override

@@ -26,7 +26,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
 public record SqlTaskRepository(Sql sql) implements TaskRepository {
 
   /** A star leaves out the invisible columns. */
-  private static final String SELECT =
+  static final String SELECT =
       "select r.*, r.purpose, r.owner_name, r.rule, r.available_from, r.queued, r.followers";
 
   private static final String OF_OWNER =

@@ -1,11 +1,14 @@
 package org.candour.application.assurance.learning;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -49,15 +52,45 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
     Set<String> agencies = new SharedLearningReader(request).responsibleFor();
     return read(request, repository(request).casesAwaiting(request.partnership(), agencies))
         .stream()
-        .filter(
-            item ->
-                item.agencies().stream()
-                    .anyMatch(
-                        status ->
-                            status.awaited()
-                                && status.canAnswer()
-                                && agencies.contains(status.agency())))
+        .filter(item -> awaits(item, agencies))
         .toList();
+  }
+
+  /** A bulletin or learning event that awaits an answer, with its case. */
+  public record Awaited(String caseId, SharedLearning item) {}
+
+  /**
+   * Returns what awaits any of these users of one partnership. Of those who answer for the same
+   * agencies, only the first is read for.
+   */
+  public static List<Awaited> awaitingAny(List<RequestContext> users) {
+    Map<Set<String>, SharedLearningReader> readers = new LinkedHashMap<>();
+    for (RequestContext user : users) {
+      SharedLearningReader reader = new SharedLearningReader(user);
+      readers.putIfAbsent(reader.responsibleFor(), reader);
+    }
+    readers.remove(Set.<String>of());
+    if (readers.isEmpty()) {
+      return List.of();
+    }
+    Set<String> everyAgency =
+        readers.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    List<Awaited> awaited = new ArrayList<>();
+    for (CaseRow row :
+        repository(users.get(0)).casesAwaiting(users.get(0).partnership(), everyAgency)) {
+      readers.forEach(
+          (agencies, reader) ->
+              reader.of(row).stream()
+                  .filter(item -> awaits(item, agencies))
+                  .forEach(item -> awaited.add(new Awaited(row.id(), item))));
+    }
+    return awaited;
+  }
+
+  private static boolean awaits(SharedLearning item, Set<String> agencies) {
+    return item.agencies().stream()
+        .anyMatch(
+            status -> status.awaited() && status.canAnswer() && agencies.contains(status.agency()));
   }
 
   private static List<SharedLearning> read(RequestContext request, List<CaseRow> rows) {

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -19,6 +21,7 @@ import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.Visit;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.common.store.files.ChunkStore;
 import org.candour.application.common.store.files.FileRepository;
@@ -53,21 +56,29 @@ public class FileMaintenanceService {
 
   /** Runs once over the partnerships that have such files, unless another node holds the lease. */
   public void run(String node, Duration lease) {
+    run(node, lease, List::forEach);
+  }
+
+  /** Does the same, leaving the pace of the visits to the caller. */
+  public void run(
+      String node,
+      Duration lease,
+      BiConsumer<List<PartnershipId>, Consumer<PartnershipId>> forEach) {
     if (store.inTransactionWithRetry(
         tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, lease))) {
-      runWhereDue();
+      runWhereDue(forEach);
     }
   }
 
-  private void runWhereDue() {
+  private void runWhereDue(BiConsumer<List<PartnershipId>, Consumer<PartnershipId>> forEach) {
     Instant now = Clocks.now(clock);
     List<PartnershipActivity> due = schedule.due(ask(PendingWorkRepository::activity), now);
     List<PartnershipId> ids = due.stream().map(PartnershipActivity::partnership).toList();
     List<PartnershipId> withWork = ask(pending -> pending.withFilesToMaintain(ids));
-    withWork.forEach(this::runOrLog);
+    forEach.accept(withWork, this::runOrLog);
     for (PartnershipActivity activity : due) {
       boolean again = withWork.contains(activity.partnership());
-      schedule.visited(activity, now, again ? VisitSchedule.NEXT_ROUND : activity.nextDay(now));
+      schedule.visited(activity, now, again ? Visit.NEXT_ROUND : activity.nextDay(now));
     }
   }
 

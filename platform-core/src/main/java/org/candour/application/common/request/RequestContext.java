@@ -3,6 +3,7 @@ package org.candour.application.common.request;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Body;
@@ -25,6 +26,14 @@ import org.candour.engine.meetings.MeetingStatus;
  * indistinguishable from one that does not exist.
  */
 public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, Instant now) {
+
+  /**
+   * Returns the context of a user whom a job acts for, or empty if they have no role. Logs nothing.
+   */
+  public static Optional<RequestContext> onBehalfOf(
+      TenantUser user, PartnershipData data, Store.Tx tx, Instant now) {
+    return Caller.of(user, data, now).map(caller -> new RequestContext(caller, data, tx, now));
+  }
 
   public PartnershipId partnership() {
     return caller.user().partnership();

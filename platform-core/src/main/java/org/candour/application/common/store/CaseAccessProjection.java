@@ -31,6 +31,15 @@ public record CaseAccessProjection(
     waiting = Map.copyOf(waiting);
   }
 
+  /** Returns whether a list with this scope includes the case, as its SQL condition would. */
+  public boolean admits(AccessScope scope) {
+    return !excluded.contains(scope.person())
+        && (scope.everyCase()
+            || parties.stream()
+                .filter(row -> scope.parties().contains(row.party()))
+                .anyMatch(row -> row.until().filter(scope.day()::isAfter).isEmpty()));
+  }
+
   public static CaseAccessProjection of(Parties parties, AccessRecord record) {
     Map<PersonId, Instant> waiting = new java.util.HashMap<>();
     record.waiting().forEach((person, request) -> waiting.put(person, request.asked().start()));

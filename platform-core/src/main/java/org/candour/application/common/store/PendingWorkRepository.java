@@ -1,5 +1,6 @@
 package org.candour.application.common.store;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +37,12 @@ public interface PendingWorkRepository {
   List<PartnershipId> withFilesToMaintain(List<PartnershipId> among);
 
   /**
-   * Returns the partnerships that queued an email or saved a private task in a period, or saved a
-   * private task after {@code tasksSince}.
+   * Returns the partnerships in which, since a job's last visit, a private task was saved, or an
+   * email or private task reached the given age.
    */
-  List<PartnershipId> withEmailsOrTasks(Instant from, Instant to, Instant tasksSince);
+  List<PartnershipId> withEmailsOrTasks(String job, Duration age, Instant now);
 
-  /** Returns every partnership's activity, in order, for a {@link VisitSchedule}. */
+  /** Returns every partnership's activity, in order, to compare with its last {@link Visit}. */
   List<PartnershipActivity> activity();
 
   /** Returns a number for each partnership that rises when its calendar or framework changes. */

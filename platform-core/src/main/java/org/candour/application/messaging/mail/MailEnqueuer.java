@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
@@ -54,31 +53,30 @@ public record MailEnqueuer(
    */
   public void enqueue(
       Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence) {
-    enqueue(people, kind, subject, about, occurrence, row -> standaloneIfRequired(kind, row));
+    put(rows(people, kind, subject, about, occurrence));
   }
 
   /** Enqueues a task as its own email, which is sent immediately, even to digest users. */
   void enqueueUrgent(Collection<PersonId> people, String subject, String about) {
-    enqueue(people, MailKind.YOURS, subject, about, "urgent", row -> row.unbatched(now));
+    put(
+        rows(people, MailKind.YOURS, subject, about, "urgent").stream()
+            .map(row -> row.unbatched(now))
+            .toList());
   }
 
-  private void enqueue(
-      Collection<PersonId> people,
-      MailKind kind,
-      String subject,
-      String about,
-      String occurrence,
-      UnaryOperator<OutboxRow> schedule) {
-    List<OutboxRow> rows =
-        people.stream()
-            .filter(reachablePeople()::contains)
-            .distinct()
-            .map(
-                person ->
-                    OutboxRow.of(
-                        Ids.next(now), person, kind.code(), subject, about, occurrence, now))
-            .map(schedule)
-            .toList();
+  List<OutboxRow> rows(
+      Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence) {
+    return people.stream()
+        .filter(reachablePeople()::contains)
+        .distinct()
+        .map(
+            person ->
+                OutboxRow.of(Ids.next(now), person, kind.code(), subject, about, occurrence, now))
+        .map(row -> standaloneIfRequired(kind, row))
+        .toList();
+  }
+
+  void put(List<OutboxRow> rows) {
     if (!rows.isEmpty()) {
       tx.repository(OutboxRepository.class).put(partnership, rows);
     }

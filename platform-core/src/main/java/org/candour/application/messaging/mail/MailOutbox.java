@@ -11,8 +11,6 @@ import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.LeaseRepository;
-import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.SandboxId;
@@ -60,17 +58,16 @@ public class MailOutbox {
   }
 
   /**
-   * Returns the activity of every partnership that can send email, or none if another node holds
-   * the lease.
+   * Returns the partnerships with notices that have been sent but not yet recorded as given, or
+   * none if another node holds the lease.
    */
-  public List<PartnershipActivity> acquireAllPartnerships(String holder, Duration length) {
-    return store.inTransactionWithRetry(
-        tx ->
-            tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
-                ? tx.repository(PendingWorkRepository.class).activity().stream()
-                    .filter(activity -> !SandboxId.isSandbox(activity.partnership()))
-                    .toList()
-                : List.of());
+  public List<PartnershipId> acquirePartnershipsWithNotices(String holder, Duration length) {
+    return sending()
+        .acquirePartnerships(
+            pending -> pending.partnershipsWith(PendingWorkRepository.Work.NOTICES),
+            LEASE,
+            holder,
+            length);
   }
 
   /** Claims and renders the next email. Empty if none is due or the partnership is closed. */

@@ -8,9 +8,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PartnershipRepository;
-import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -75,13 +73,6 @@ public record PartnershipService(QueryRunner queries) {
   public void refreshTasks(PartnershipId partnership) {
     new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
         .refreshTasks(partnership);
-  }
-
-  /** Returns every partnership's activity, for background jobs. */
-  public List<PartnershipActivity> activity() {
-    return queries
-        .store()
-        .inTransactionWithRetry(tx -> tx.repository(PendingWorkRepository.class).activity());
   }
 
   /** Brings the summaries that charts and reports count up to date. */

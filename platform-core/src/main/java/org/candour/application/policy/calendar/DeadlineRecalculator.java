@@ -14,7 +14,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.LeaseRepository;
-import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
@@ -56,12 +55,6 @@ public class DeadlineRecalculator {
             tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
                 ? tx.repository(PendingWorkRepository.class).calendarRevisions()
                 : Map.of());
-  }
-
-  /** Returns every partnership's activity. */
-  public List<PartnershipActivity> activity() {
-    return store.inTransactionWithRetry(
-        tx -> tx.repository(PendingWorkRepository.class).activity());
   }
 
   /** Renews the lease. Returns false if another node now holds it. */

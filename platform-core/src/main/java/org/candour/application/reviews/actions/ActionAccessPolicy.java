@@ -12,11 +12,14 @@ import java.util.stream.Collectors;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.actions.ActionAccessScope;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.application.common.store.actions.ActionRow;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.CaseVisibilityFilter;
@@ -116,7 +119,8 @@ public record ActionAccessPolicy(RequestContext request) {
     if (request.caller().inBusinessUnit()) {
       return candidates;
     }
-    Predicate<ActionItem> certain = visibleInAnyCase(scope);
+    Predicate<ActionRow> visible = visibleInAnyCase(scope);
+    Predicate<ActionItem> certain = item -> visible.test(item.row());
     Map<String, VisibleActions> checked =
         cases.apply(
             candidates.stream()
@@ -133,17 +137,42 @@ public record ActionAccessPolicy(RequestContext request) {
         .toList();
   }
 
+  /**
+   * Returns a test for the actions that {@link #list} would show as assigned to the caller, for
+   * rows that were read for many users at once.
+   *
+   * @param access gives the access projection for a case id
+   */
+  public Predicate<ActionRow> assignedAndVisible(Function<String, CaseAccessProjection> access) {
+    ActionAccessScope scope = scope();
+    AccessScope cases = AccessScope.of(request.accessProfile());
+    Predicate<ActionRow> certain = visibleInAnyCase(scope);
+    return row -> {
+      CaseAccessProjection projection = access.apply(row.caseId());
+      if (!scope.isAssigned(row)
+          || projection.excluded().contains(request.person())
+          || !(scope.owns(row) || projection.admits(cases))) {
+        return false;
+      }
+      if (request.caller().inBusinessUnit() || certain.test(row)) {
+        return true;
+      }
+      LoadedCase loaded = request.data().cases().load(row.caseId(), request.now());
+      return visiblePlan(loaded.caseFile(), loaded.assessment())
+          .actions()
+          .plan()
+          .action(row.action())
+          .isPresent();
+    };
+  }
+
   /** Only a blind step can hide an action from its owner. */
-  private Predicate<ActionItem> visibleInAnyCase(ActionAccessScope scope) {
+  private Predicate<ActionRow> visibleInAnyCase(ActionAccessScope scope) {
     boolean blind =
         request.data().history().versions().stream()
             .flatMap(framework -> framework.reviews().values().stream())
             .anyMatch(type -> !type.blind().isEmpty());
-    return item ->
-        !blind
-            && (scope.answers().contains(item.row().agency())
-                || (scope.agencies().contains(item.row().agency())
-                    && item.row().person().equals(Optional.of(scope.person()))));
+    return row -> !blind && scope.owns(row);
   }
 
   private ActionAccessScope scope() {

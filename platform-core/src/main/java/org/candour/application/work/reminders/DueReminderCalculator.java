@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.ReminderRepository.Deadline;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReminderSchedule;
@@ -29,7 +29,7 @@ record DueReminderCalculator(MailEnqueuer context) {
     return LondonTime.dayOf(context.now());
   }
 
-  ReminderSchedule defaultSchedule() {
+  private ReminderSchedule defaultSchedule() {
     return context
         .data()
         .history()
@@ -57,10 +57,6 @@ record DueReminderCalculator(MailEnqueuer context) {
     return all().stream().mapToInt(days).max().orElse(0);
   }
 
-  boolean notifiesOthers() {
-    return all().stream().anyMatch(ReminderSchedule::notifiesOthers);
-  }
-
   /** Returns the first day that is too far ahead for any reminder. */
   LocalDate windowEnd() {
     return context.data().calendar().after(today(), maximum(ReminderSchedule::longestBefore) + 1);
@@ -81,7 +77,7 @@ record DueReminderCalculator(MailEnqueuer context) {
    * Returns the reminder due for an item. An item due at a specific time today gets none once that
    * time has passed.
    */
-  Optional<Reminder> dueReminder(DueItem item) {
+  Optional<Reminder> dueReminder(Deadline item) {
     LocalDate last = LondonTime.lastDay(item.row().dueAt());
     return last.equals(today()) && !item.row().dueAt().isAfter(context.now())
         ? Optional.empty()
@@ -89,25 +85,39 @@ record DueReminderCalculator(MailEnqueuer context) {
   }
 
   /**
-   * Returns the item's schedule. Loads the case only if the step has its own schedule in some
-   * version.
+   * Returns the deadline's schedule. Loads the case only if that depends on the version that its
+   * review uses, or the projection lacks the review.
    */
-  private ReminderSchedule of(DueItem item) {
+  private ReminderSchedule of(Deadline item) {
     String step = item.row().step();
-    return stepSchedules(step::equals).findAny().isEmpty()
-        ? defaultSchedule()
+    if (stepSchedules(step::equals).findAny().isEmpty()) {
+      return defaultSchedule();
+    }
+    List<ReminderSchedule> possible =
+        context.data().history().versions().stream()
+            .flatMap(version -> item.reviewType().flatMap(version::pathway).stream())
+            .map(type -> type.mails(step).reminders().orElseGet(this::defaultSchedule))
+            .distinct()
+            .toList();
+    return possible.size() == 1
+        ? possible.get(0)
         : context
             .data()
             .cases()
-            .load(item.subject(), context.now())
+            .load(item.caseId(), context.now())
             .assessment()
             .review(item.row().review().orElse(ReviewType.OF_CASE))
             .flatMap(review -> review.type().mails(step).reminders())
             .orElseGet(this::defaultSchedule);
   }
 
+  /** Returns the reminder due today for work that has no schedule of its own. */
+  Optional<Reminder> defaultReminder(LocalDate last) {
+    return dueReminder(defaultSchedule(), last);
+  }
+
   /** Returns the reminder due today for a deadline with the given last day. */
-  Optional<Reminder> dueReminder(ReminderSchedule schedule, LocalDate last) {
+  private Optional<Reminder> dueReminder(ReminderSchedule schedule, LocalDate last) {
     return last.isBefore(today())
         ? schedule
             .after(workingDaysBetween(last, today()))

@@ -18,7 +18,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.application.messaging.mail.MailEnqueuer;
@@ -57,16 +56,6 @@ public record NoticeService(QueryRunner queries) {
         ReadKind.CASE,
         reference,
         (request, opened) -> Optional.of(new NoticeQueries(request, opened).all()));
-  }
-
-  /** Returns the partnerships in which {@link #recordDelivered} may have work. */
-  public List<PartnershipId> partnershipsWithDelivered() {
-    return queries
-        .store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(PendingWorkRepository.class)
-                    .partnershipsWith(PendingWorkRepository.Work.NOTICES));
   }
 
   /**

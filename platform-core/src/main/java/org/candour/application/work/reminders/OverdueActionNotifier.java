@@ -5,17 +5,16 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.actions.ActionFilter;
-import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.actions.ActionRow;
 import org.candour.application.messaging.mail.ActionNotifier;
+import org.candour.application.messaging.mail.MailBatch;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
-import org.candour.application.reviews.actions.ActionAccessPolicy;
+import org.candour.application.work.reminders.DueReminders.Due;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
@@ -28,25 +27,28 @@ import org.candour.engine.validation.Authority;
  * whom the plan is passed on are notified once, and any additional reminder recipients at each
  * reminder.
  */
-record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedules) {
+record OverdueActionNotifier(MailEnqueuer context, MailBatch batch) {
 
-  void notifyRecipients(RequestContext request) {
-    for (ActionItem item :
-        new ActionAccessPolicy(request)
-            .list(ActionFilter.open().before(LondonTime.dayOf(context.now())))) {
-      schedules
-          .dueReminder(schedules.defaultSchedule(), item.row().by())
-          .filter(Reminder::overdue)
-          .ifPresent(reminder -> notifyRecipients(item, reminder));
+  void notifyRecipients(Due<ActionRow> due) {
+    if (due.reminder().overdue() && (!due.reminder().tells().isEmpty() || passesPlansOn())) {
+      notifyRecipients(due.item(), due.reminder());
     }
   }
 
-  private void notifyRecipients(ActionItem item, Reminder reminder) {
-    LoadedCase loaded = context.data().cases().load(item.row().caseId(), context.now());
+  /** Whether any duty in the policy has recipients. If none has, no case need be loaded. */
+  private boolean passesPlansOn() {
+    return context.data().history().versions().stream()
+        .flatMap(version -> version.pathways().stream())
+        .flatMap(type -> type.steps().stream())
+        .anyMatch(step -> step instanceof Step.Obligation duty && !duty.recipients().isEmpty());
+  }
+
+  private void notifyRecipients(ActionRow item, Reminder reminder) {
+    LoadedCase loaded = context.data().cases().load(item.caseId(), context.now());
     loaded
         .assessment()
         .plan()
-        .action(item.row().action())
+        .action(item.action())
         .ifPresent(
             action ->
                 loaded
@@ -56,7 +58,7 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
   }
 
   private void notifyRecipients(
-      ActionItem item,
+      ActionRow item,
       Reminder reminder,
       LoadedCase loaded,
       ReviewStatus review,
@@ -64,7 +66,7 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
     Authority authority =
         Authority.at(context.now(), context.data().history(), context.data().appointments());
     ActionOwners owners = ActionOwners.of(loaded.caseFile(), authority);
-    String day = item.row().by().toString();
+    String day = item.by().toString();
     Set<PersonId> passedOn =
         resolveRecipients(
             new ActionDissemination(review, loaded.assessment().plan()).recipientsOf(action),
@@ -88,12 +90,12 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
         .collect(Collectors.toSet());
   }
 
-  private void notifyRecipients(Set<PersonId> people, ActionItem item, String occurrence) {
-    context.enqueue(
+  private void notifyRecipients(Set<PersonId> people, ActionRow item, String occurrence) {
+    batch.add(
         people.stream().sorted(Comparator.comparing(PersonId::value)).toList(),
         MailKind.UNDONE,
-        item.row().caseId(),
-        ActionNotifier.outboxKey(item.row().action()),
+        item.caseId(),
+        ActionNotifier.outboxKey(item.action()),
         occurrence);
   }
 }

@@ -1,10 +1,13 @@
 package org.candour.application.work.reminders;
 
 import java.util.Comparator;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.ReminderRepository.Deadline;
+import org.candour.application.messaging.mail.MailBatch;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
+import org.candour.application.work.reminders.DueReminders.Due;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -13,26 +16,26 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Authority;
 
 /** Notifies the additional recipients named by the policy that another party's work is overdue. */
-record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules) {
+record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
   private static final String AGENCY = "agency:";
 
-  void notifyRecipients(DueItem item) {
-    schedules
-        .dueReminder(item)
-        .filter(turn -> turn.overdue() && !turn.tells().isEmpty())
-        .ifPresent(
-            turn -> {
-              LoadedCase loaded = context.data().cases().load(item.subject(), context.now());
-              loaded
-                  .assessment()
-                  .review(item.row().review().orElse(ReviewType.OF_CASE))
-                  .ifPresent(review -> notifyRecipients(item, turn, loaded, review));
-            });
+  void notifyRecipients(Due<Deadline> due) {
+    Deadline item = due.item();
+    Reminder reminder = due.reminder();
+    if (reminder.overdue()
+        && !reminder.tells().isEmpty()
+        && !item.row().responsibleParty().equals(JournalWriter.UNIT)) {
+      LoadedCase loaded = context.data().cases().load(item.caseId(), context.now());
+      loaded
+          .assessment()
+          .review(item.row().review().orElse(ReviewType.OF_CASE))
+          .ifPresent(review -> notifyRecipients(item, reminder, loaded, review));
+    }
   }
 
   private void notifyRecipients(
-      DueItem item, Reminder turn, LoadedCase loaded, ReviewStatus review) {
-    context.enqueue(
+      Deadline item, Reminder turn, LoadedCase loaded, ReviewStatus review) {
+    batch.add(
         turn.tells().stream()
             .flatMap(
                 owner ->
@@ -46,7 +49,7 @@ record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules
             .sorted(Comparator.comparing(PersonId::value))
             .toList(),
         MailKind.UNDONE,
-        item.subject(),
+        item.caseId(),
         ReminderService.about(item.row()),
         ReminderService.occurrence(item.row().occurrence(), turn));
   }

@@ -1,7 +1,6 @@
 package org.candour.application.work.worklist;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
@@ -36,14 +35,6 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
   /** Returns the ids of the cases in which the caller has such a task, oldest first. */
   public List<String> casesWith(Task.Kind... kinds) {
     return items(kinds).stream().map(OpenTaskItem::caseId).distinct().sorted().toList();
-  }
-
-  /** Returns what the caller has been asked for by name, soonest first. */
-  public List<OpenTaskItem> personalRequests() {
-    return items(
-        Stream.of(Task.Kind.values())
-            .filter(Task.Kind::isPersonalRequest)
-            .toArray(Task.Kind[]::new));
   }
 
   /** Returns everyone's tasks for one step of a review type. */

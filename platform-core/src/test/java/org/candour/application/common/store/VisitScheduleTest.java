@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
@@ -22,15 +21,9 @@ class VisitScheduleTest {
   }
 
   private boolean visits(PartnershipActivity activity, Instant now) {
-    List<PartnershipActivity> visited = new ArrayList<>();
-    schedule.visitDue(
-        List.of(activity),
-        now,
-        due -> {
-          visited.add(due);
-          return due.nextDay(now);
-        });
-    return !visited.isEmpty();
+    List<PartnershipActivity> due = schedule.due(List.of(activity), now);
+    due.forEach(visited -> schedule.visited(visited, now, visited.nextDay(now)));
+    return !due.isEmpty();
   }
 
   @Test
@@ -70,8 +63,15 @@ class VisitScheduleTest {
   }
 
   @Test
+  void a_clock_that_is_put_back_does_not_stop_the_visits() {
+    visits(written(LONG_AGO), NOON);
+    assertThat(visits(written(LONG_AGO), NOON.minusSeconds(60))).isFalse();
+    assertThat(visits(written(LONG_AGO), NOON.minus(Duration.ofDays(2)))).isTrue();
+  }
+
+  @Test
   void unfinished_work_is_tried_again() {
-    schedule.visitDue(List.of(written(LONG_AGO)), NOON, due -> VisitSchedule.NEXT_ROUND);
+    schedule.visited(written(LONG_AGO), NOON, Visit.NEXT_ROUND);
 
     assertThat(visits(written(LONG_AGO), NOON)).isTrue();
     assertThat(visits(written(LONG_AGO), NOON)).isFalse();

@@ -1,5 +1,6 @@
 package org.candour.application.work.reminders;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -34,6 +35,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.RuleFixtures;
 import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -98,23 +100,19 @@ class ReminderScheduleTest {
             LearningRules.DEFAULT));
   }
 
-  /**
-   * Returns, by day, the recipients and content of reminders about the police return due on 27
-   * January.
-   */
-  private static Map<String, List<String>> remindersByDay(TestStore db, Framework framework) {
+  private static void giveAddress(TestStore db, String person) {
+    PersonRow row =
+        new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
+    db.run(tx -> tx.appointments().upsertPerson(db.here(), row));
+  }
+
+  /** Asks the police for a return by 27 January. */
+  private static PanelFixture requestReturn(TestStore db, ReferenceDataCache cache) {
     PanelFixture panel = PanelFixture.appointed(db);
     panel.holds("commissioner", "police");
     for (String person : List.of("officer", "nurse", "commissioner")) {
-      db.run(
-          tx ->
-              tx.appointments()
-                  .upsertPerson(
-                      db.here(),
-                      new PersonRow(
-                          new PersonId(person), person, Optional.of(person + "@example.org"))));
+      giveAddress(db, person);
     }
-    ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
     Casework first = new Casework(db.store(), cache, () -> TestStore.NOW);
     String reference =
         done(first
@@ -135,6 +133,13 @@ class ReminderScheduleTest {
             new AgencyCommand.NameAgencies("review-1", Set.of("police")))) {
       done(first.cases().execute(panel.user("manager"), reference, command, CommandOptions.now()));
     }
+    return panel;
+  }
+
+  /** Returns, by day, the recipients and content of reminders about that return. */
+  private static Map<String, List<String>> remindersByDay(TestStore db, Framework framework) {
+    ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+    requestReturn(db, cache);
     Map<String, List<String>> all = new TreeMap<>();
     for (int day = 19; day <= 40; day++) {
       Instant nine = Instant.parse("2026-01-01T09:00:00Z").plus(Duration.ofDays(day - 1L));
@@ -195,5 +200,37 @@ class ReminderScheduleTest {
                     new StepMailSettings(
                         Optional.of(schedule(Reminder.before(1), reminder(2, true, NURSE, CHIEF))),
                         Optional.empty())))));
+  }
+
+  @Test
+  void more_people_cost_no_more_queries_and_no_case_is_assessed(TestStore db) {
+    StepMailSettings returns =
+        new StepMailSettings(Optional.of(schedule(Reminder.before(1))), Optional.empty());
+    StubPolicyTextService texts =
+        new StubPolicyTextService(policy(ReminderSchedule.defaults(), Map.of("returns", returns)));
+    PanelFixture panel = requestReturn(db, new ReferenceDataCache(texts));
+    Instant dayBefore = Instant.parse("2026-01-26T09:00:00Z");
+    List<String> few = queriesOfReminders(db, new ReferenceDataCache(texts), dayBefore);
+    assertThat(sent(db, new ReferenceDataCache(texts), dayBefore.plusSeconds(3600)))
+        .containsExactly("officer: SOON");
+
+    for (int number = 0; number < 10; number++) {
+      panel.appoint("colleague-" + number, "police", "post", Optional.of("officer"));
+      giveAddress(db, "colleague-" + number);
+    }
+    ReferenceDataCache cache = new ReferenceDataCache(texts);
+    List<String> many = queriesOfReminders(db, cache, dayBefore);
+
+    assertThat(many).hasSameSizeAs(few).filteredOn(sql -> sql.contains(" from due ")).hasSize(1);
+    assertThat(cache.assessments().statistics().misses()).isZero();
+  }
+
+  private static List<String> queriesOfReminders(
+      TestStore db, ReferenceDataCache cache, Instant now) {
+    return StatementRecorder.during(
+            () -> new Casework(db.store(), cache, () -> now).reminders().enqueue(db.here()))
+        .stream()
+        .filter(sql -> sql.startsWith("select"))
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package org.candour.application.common.store.actions;
 
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.tenancy.PersonId;
 
@@ -28,5 +29,22 @@ public record ActionAccessScope(
     agencies = Set.copyOf(agencies);
     answers = Set.copyOf(answers);
     leavers = Map.copyOf(leavers);
+  }
+
+  /** Returns whether an action of one of their agencies names them, a leaver or no one. */
+  public boolean isAssigned(ActionRow row) {
+    return agencies.contains(row.agency())
+        && row.person()
+            .map(
+                named ->
+                    named.equals(person)
+                        || leavers.getOrDefault(row.agency(), Set.of()).contains(named))
+            .orElse(true);
+  }
+
+  /** Returns whether they are responsible for an action, even without access to its case. */
+  public boolean owns(ActionRow row) {
+    return answers.contains(row.agency())
+        || (agencies.contains(row.agency()) && row.person().equals(Optional.of(person)));
   }
 }

@@ -1,4 +1,4 @@
-package org.candour.deploy.files;
+package org.candour.deploy.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

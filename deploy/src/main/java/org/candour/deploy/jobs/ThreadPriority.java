@@ -1,4 +1,4 @@
-package org.candour.deploy.files;
+package org.candour.deploy.jobs;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class ThreadPriority {
         throw new IOException("renice exited with status " + renice.exitValue());
       }
     } catch (IOException e) {
-      LOG.log(Level.INFO, "Packs are built at normal priority: {0}", e.getMessage());
+      LOG.log(Level.INFO, "A low-priority job runs at normal priority: {0}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,0 +1,128 @@
+package org.candour.application.work.reminders;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.ReminderRepository;
+import org.candour.application.common.store.ReminderRepository.Deadline;
+import org.candour.application.common.store.actions.ActionRow;
+import org.candour.application.common.store.notes.OwnNoteRow;
+import org.candour.application.common.store.progress.OpenTaskItem;
+import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.Task;
+
+/**
+ * All of a partnership's work that has a reminder today, read once for everyone.
+ *
+ * @param requests what people were asked for by name, but not on the day of asking
+ * @param tasks the open tasks of the cases that have a deadline, by case id
+ * @param access who may open the cases concerned, by case id
+ */
+record DueReminders(
+    List<Due<Deadline>> deadlines,
+    List<Due<ActionRow>> actions,
+    List<Due<OwnNoteRow>> privateTasks,
+    List<Due<OpenTaskItem>> requests,
+    Map<String, List<Task>> tasks,
+    Map<String, CaseAccessProjection> access) {
+  private static final List<Task.Kind> REQUESTS =
+      Stream.of(Task.Kind.values()).filter(Task.Kind::isPersonalRequest).toList();
+
+  private static final CaseAccessProjection NO_PARTIES =
+      new CaseAccessProjection(List.of(), Set.of(), Map.of());
+
+  /** An item of work with today's reminder. */
+  record Due<T>(String caseId, T item, Reminder reminder) {}
+
+  static DueReminders read(MailEnqueuer context, DueReminderCalculator schedules) {
+    PartnershipId partnership = context.partnership();
+    ReminderRepository repository = context.tx().repository(ReminderRepository.class);
+    LocalDate end = schedules.windowEnd();
+    Instant from = LondonTime.startOf(schedules.windowStart()).plusNanos(1000);
+    Instant before = LondonTime.startOf(end).plusNanos(1000);
+    List<Due<Deadline>> deadlines =
+        due(
+            repository.deadlines(partnership, from, before),
+            Deadline::caseId,
+            schedules::dueReminder);
+    List<Due<ActionRow>> actions =
+        due(
+            repository.actions(partnership, end),
+            ActionRow::caseId,
+            action -> schedules.defaultReminder(action.by()));
+    List<Due<OwnNoteRow>> privateTasks =
+        due(
+            repository.privateTasks(partnership, end),
+            OwnNoteRow::subject,
+            note -> note.by().flatMap(schedules::defaultReminder));
+    List<Due<OpenTaskItem>> requests =
+        due(
+            repository.tasks(partnership, REQUESTS, before),
+            OpenTaskItem::caseId,
+            request ->
+                lastDayOf(request.task(), context.now()).flatMap(schedules::defaultReminder));
+    Set<String> caseIds =
+        Stream.of(deadlines, actions, privateTasks, requests)
+            .flatMap(List::stream)
+            .map(Due::caseId)
+            .collect(Collectors.toSet());
+    return new DueReminders(
+        deadlines,
+        actions,
+        privateTasks,
+        requests,
+        context
+            .tx()
+            .repository(TaskRepository.class)
+            .ofCases(partnership, deadlines.stream().map(Due::caseId).distinct().toList()),
+        repository.access(partnership, caseIds));
+  }
+
+  private static <T> List<Due<T>> due(
+      List<T> items, Function<T, String> caseId, Function<T, Optional<Reminder>> reminder) {
+    List<Due<T>> due = new ArrayList<>();
+    for (T item : items) {
+      reminder.apply(item).ifPresent(found -> due.add(new Due<>(caseId.apply(item), item, found)));
+    }
+    return due;
+  }
+
+  /** Returns a request's last day, or empty if it should get no reminder now. */
+  private static Optional<LocalDate> lastDayOf(Task request, Instant now) {
+    boolean remind =
+        request.isCurrent(now)
+            && !request.isTarget()
+            && request.timing().since().isBefore(LondonTime.dayOf(now));
+    return remind ? request.dueBefore().map(LondonTime::lastDay) : Optional.empty();
+  }
+
+  CaseAccessProjection accessTo(String caseId) {
+    return access.getOrDefault(caseId, NO_PARTIES);
+  }
+
+  /** Returns the tasks that a deadline applies to. */
+  List<Task> tasksOf(Deadline deadline) {
+    DueRow row = deadline.row();
+    return tasks.getOrDefault(deadline.caseId(), List.of()).stream()
+        .filter(task -> task.review().equals(row.review().orElse(ReviewType.OF_CASE)))
+        .filter(task -> task.step().equals(row.step()))
+        .filter(
+            task ->
+                !task.kind().isForAgency() || task.owner().code().equals(row.responsibleParty()))
+        .toList();
+  }
+}
