@@ -30,6 +30,8 @@ public final class JdbcUrl {
     // a plain buffer; reading ahead costs an extra system call for each read
     settings.put("useReadAheadInput", "false");
     settings.put("useUnbufferedInput", "false");
+    // the server bundles OpenTelemetry, so the driver would build an unused span for each call
+    settings.put("openTelemetry", "DISABLED");
     settings.put("fallbackToSystemKeyStore", "false");
     // for multi-host URLs in a syntax that NamedServers leaves to the driver
     settings.put("failOverReadOnly", "false");
