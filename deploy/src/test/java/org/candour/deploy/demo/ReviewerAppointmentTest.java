@@ -285,6 +285,10 @@ class ReviewerAppointmentTest {
     assertThat(review(MANAGER).reviewers())
         .extracting(CommissionView.Reviewer::standing)
         .containsExactly(CommissionView.Standing.ENDED, CommissionView.Standing.INVITED);
+    assertThat(review(MANAGER).reviewers())
+        .last()
+        .extracting(CommissionView.Reviewer::name)
+        .isEqualTo("Ivo Lane");
     TenantUser ivo = user("ivo");
     DemoScriptRunner.requireSuccess(
         casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));

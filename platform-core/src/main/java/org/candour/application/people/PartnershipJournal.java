@@ -80,6 +80,23 @@ public record PartnershipJournal(
     return Engine.roster(journal().entries(), Instant.MAX);
   }
 
+  /** Returns the roster as if every name, address and declaration had been erased. */
+  public Roster rosterWithoutPersonalValues() {
+    return Engine.roster(
+        data.withoutPersonalValues(
+            JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership)),
+        Instant.MAX);
+  }
+
+  /** Returns a person's name. The journal is read only for an invitee or someone just added. */
+  public Optional<String> name(PersonId person) {
+    return Optional.ofNullable(data.names().get(person.value()))
+        .or(
+            () ->
+                Optional.ofNullable(roster().names().get(person))
+                    .map(PartnershipJournal::displayName));
+  }
+
   /** Whether a case has ever been referred. Matters and imported history do not count. */
   public boolean hasCases() {
     return tx.cases().any(partnership);

@@ -64,7 +64,8 @@ record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase o
     if (commission.engagements().isEmpty()) {
       return List.of();
     }
-    Roster roster = PartnershipJournal.of(request).roster();
+    PartnershipJournal people = PartnershipJournal.of(request);
+    Roster roster = people.rosterWithoutPersonalValues();
     List<CommissionView.Reviewer> reviewers = new ArrayList<>();
     for (Commission.Engagement engagement : commission.engagements()) {
       Optional<AppointmentStatus> held = ReviewerEnroller.appointment(roster, engagement.holding());
@@ -74,11 +75,7 @@ record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase o
               .candidate(engagement.appointed().candidate())
               .map(Candidate::name)
               .orElse("Invited reviewer");
-      String name =
-          person
-              .map(roster.names()::get)
-              .map(PartnershipJournal::displayName)
-              .orElse(candidateName);
+      String name = person.flatMap(people::name).orElse(candidateName);
       CommissionView.Standing standing =
           standing(held.filter(status -> engagement.isCurrent() && !reviewEnded));
       reviewers.add(new CommissionView.Reviewer(engagement, person, name, standing));
