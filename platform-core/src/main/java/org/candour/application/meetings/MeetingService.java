@@ -175,21 +175,19 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the ids of the bodies whose meetings the user may book. */
   public Set<String> bookableBodies(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request -> {
-              Authority authority =
-                  Authority.at(
-                      request.now(), request.data().history(), request.data().appointments());
-              return request.caller().framework().bodies().keySet().stream()
-                  .filter(
-                      body ->
-                          !request.caller().closed()
-                              && MeetingRecorders.includes(request.person(), body, authority))
-                  .collect(Collectors.toSet());
-            })
-        .orElse(Set.of());
+    return queries.read(user, MeetingService::bookableBodies).orElse(Set.of());
+  }
+
+  /** The same within an existing request. */
+  public static Set<String> bookableBodies(RequestContext request) {
+    Authority authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.caller().framework().bodies().keySet().stream()
+        .filter(
+            body ->
+                !request.caller().closed()
+                    && MeetingRecorders.includes(request.person(), body, authority))
+        .collect(Collectors.toSet());
   }
 
   /** Returns warnings about a candidate date for a meeting that has no cases yet. */

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -44,15 +45,13 @@ public class MeetingListController extends AbstractController {
 
   @GET
   public Response list() {
-    Caller caller = caller();
+    ListService.MeetingList list =
+        listService.meetingList(user()).orElseThrow(NotFoundException::new);
+    Caller caller = list.caller();
     return PageResponses.show(
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
-        MeetingListPage.of(
-            listService.meetings(caller.user()),
-            caller,
-            clock.instant(),
-            !meetingService.bookableBodies(caller.user()).isEmpty()));
+        MeetingListPage.of(list.meetings(), caller, clock.instant(), list.canBook()));
   }
 
   @GET

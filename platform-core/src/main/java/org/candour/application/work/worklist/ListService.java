@@ -10,6 +10,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.work.search.SearchResults;
 import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.domain.body.appointment.Appointment;
@@ -212,5 +213,19 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
   /** Returns the meetings of the past month and the coming year. */
   public List<ListRows.MeetingRow> meetings(TenantUser user) {
     return queries.read(user, request -> new WorkListQueries(request).meetings()).orElse(List.of());
+  }
+
+  /** The {@link #meetings} with their reader, and whether that person may book one. */
+  public record MeetingList(Caller caller, List<ListRows.MeetingRow> meetings, boolean canBook) {}
+
+  /** Reads what the page of meetings shows, in one transaction. */
+  public Optional<MeetingList> meetingList(TenantUser user) {
+    return queries.read(
+        user,
+        request ->
+            new MeetingList(
+                request.caller(),
+                new WorkListQueries(request).meetings(),
+                !MeetingService.bookableBodies(request).isEmpty()));
   }
 }
