@@ -252,6 +252,11 @@ public final class AuditTrailFixture {
    * restores the triggers.
    */
   public void tamper(String... statements) {
+    tamper(db, partnership, statements);
+  }
+
+  /** The same for any partnership. */
+  public static void tamper(TestStore db, PartnershipId partnership, String... statements) {
     try (Connection owner = db.server().asOwner();
         Statement statement = owner.createStatement()) {
       Map<String, String> triggers = triggers(owner);

@@ -43,16 +43,26 @@ public final class SqlJournalRepository implements JournalRepository {
   private final Sql sql;
   private final Set<List<String>> begun = new HashSet<>();
 
+  /** The journal that was last read whole, by partnership and subject. */
+  private Map<List<String>, List<StoredEntry>> lastRead = Map.of();
+
   public SqlJournalRepository(Sql sql) {
     this.sql = sql;
   }
 
   @Override
   public List<StoredEntry> of(PartnershipId partnership, String subject) {
-    return sql.query(
-        ENTRIES + "s.id = ? order by e.place",
-        SqlJournalRepository::entry,
-        List.of(partnership.value(), subject));
+    List<String> key = List.of(partnership.value(), subject);
+    List<StoredEntry> entries =
+        sql.query(ENTRIES + "s.id = ? order by e.place", SqlJournalRepository::entry, key);
+    lastRead = Map.of(key, List.copyOf(entries));
+    return entries;
+  }
+
+  @Override
+  public List<StoredEntry> asLastRead(PartnershipId partnership, String subject) {
+    List<StoredEntry> entries = lastRead.get(List.of(partnership.value(), subject));
+    return entries == null ? of(partnership, subject) : entries;
   }
 
   @Override
@@ -152,6 +162,7 @@ public final class SqlJournalRepository implements JournalRepository {
   @Override
   public void append(
       PartnershipId partnership, List<StoredEntry> entries, List<StoredValue> values) {
+    lastRead = Map.of();
     StoredEntry first = entries.get(0);
     if (first.sequence() == 1) {
       begin(partnership, first.subject(), first.subjectKind());

@@ -48,19 +48,15 @@ public record NoteService(QueryRunner queries) {
    * they have no access or must make a declaration first.
    */
   public Optional<List<PrivateNote>> list(TenantUser user, String reference) {
-    return list(user, reference, ReadKind.CASE);
+    return queries.ofCase(user, ReadKind.CASE, reference, NoteService::list);
   }
 
-  /** Lists the notes as part of a larger page, which the access log names. */
-  public Optional<List<PrivateNote>> list(TenantUser user, String reference, ReadKind kind) {
-    return queries.ofCase(
-        user,
-        kind,
-        reference,
-        (request, opened) ->
-            opened.undeclared().isEmpty()
-                ? Optional.of(notes(request, opened.row().id()))
-                : Optional.empty());
+  /** The same within an existing request. */
+  public static Optional<List<PrivateNote>> list(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    return opened.undeclared().isEmpty()
+        ? Optional.of(notes(request, opened.row().id()))
+        : Optional.empty();
   }
 
   private static List<PrivateNote> notes(RequestContext request, String caseId) {

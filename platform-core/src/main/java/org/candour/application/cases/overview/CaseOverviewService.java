@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.links.LinkedCase;
+import org.candour.application.cases.notes.NoteService;
+import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.TenantUser;
@@ -22,7 +24,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.StepStatus;
 
-/** Reads what a case's overview page shows, in one transaction. */
+/** Reads what a case's Overview and History tabs show, each in one transaction. */
 public record CaseOverviewService(QueryRunner queries) {
   /**
    * A case with what its overview page needs besides.
@@ -83,6 +85,28 @@ public record CaseOverviewService(QueryRunner queries) {
         });
   }
 
+  /**
+   * A case with its reader's private notes.
+   *
+   * @param notes none if the reader must make a declaration first
+   */
+  public record CaseHistory(CaseView view, List<PrivateNote> notes) {}
+
+  /**
+   * Returns the current view of a case with the user's notes, and logs an access to its history.
+   */
+  public Optional<CaseHistory> history(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.HISTORY,
+        reference,
+        (request, opened) ->
+            Optional.of(
+                new CaseHistory(
+                    CaseService.currentView(request, opened),
+                    NoteService.list(request, opened).orElseGet(List::of))));
+  }
+
   private static Optional<ContactsView> contacts(
       RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
     boolean begun =
@@ -112,6 +136,6 @@ public record CaseOverviewService(QueryRunner queries) {
 
   private static boolean isIntact(RequestContext request, String id) {
     return JournalReader.isIntact(
-        request.partnership(), request.tx().journals().of(request.partnership(), id));
+        request.partnership(), request.tx().journals().asLastRead(request.partnership(), id));
   }
 }

@@ -13,6 +13,12 @@ public interface JournalRepository {
    */
   List<StoredEntry> of(PartnershipId partnership, String subject);
 
+  /**
+   * Like {@link #of}, but without a second query if this transaction has just read the same
+   * journal. It may therefore lack what another transaction has appended since.
+   */
+  List<StoredEntry> asLastRead(PartnershipId partnership, String subject);
+
   /** Returns the entries after a sequence number. */
   List<StoredEntry> after(PartnershipId partnership, String subject, long sequence);
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -57,6 +58,14 @@ class NoteServiceTest {
         .toList();
   }
 
+  private static Optional<List<PrivateNote>> besideHistory(
+      RequestedReturnsFixture at, String person) {
+    return at.casework()
+        .overview()
+        .history(RequestedReturnsFixture.user(at.db(), person), at.reference())
+        .map(CaseOverviewService.CaseHistory::notes);
+  }
+
   private static boolean saves(
       RequestedReturnsFixture at, String id, String text, Optional<LocalDate> by, boolean done) {
     TenantUser ann = RequestedReturnsFixture.user(at.db(), "ann");
@@ -71,6 +80,8 @@ class NoteServiceTest {
     assertTrue(saves(at, "b", "Ask Sam.", Optional.empty(), false));
     assertEquals(List.of("Ring the school.", "Ask Sam."), texts(at, "ann"));
     assertEquals(List.of(), texts(at, "ben"));
+    assertThat(besideHistory(at, "ann").orElseThrow()).hasSize(2);
+    assertThat(besideHistory(at, "ben").orElseThrow()).isEmpty();
     assertEquals(List.of(), at.casework().notes().tasks(RequestedReturnsFixture.user(db, "ben")));
     assertEquals(entries, at.seen().history().size());
     assertTrue(saves(at, "b", "", Optional.empty(), false));
@@ -117,6 +128,7 @@ class NoteServiceTest {
                 new AccessCommand.DeclareConflict(ann.person(), "I know the family."),
                 CommandOptions.now()));
     assertEquals(List.of(), texts(at, "ann"));
+    assertThat(besideHistory(at, "ann")).isEmpty();
     assertEquals(List.of(), at.casework().notes().tasks(ann));
   }
 

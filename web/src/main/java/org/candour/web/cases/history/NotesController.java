@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -15,8 +16,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.cases.notes.shared.SharedNoteService;
+import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.common.command.NoteCommand;
-import org.candour.application.common.store.ReadKind;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public class NotesController extends AbstractController {
   private static final String SHARED_TEXT = "shared-text";
 
+  @Inject CaseOverviewService caseOverviewService;
   @Inject NoteService noteService;
   @Inject SharedNoteService sharedNoteService;
 
@@ -43,13 +45,13 @@ public class NotesController extends AbstractController {
   public Response notes(
       @QueryParam("note") @DefaultValue("") String note,
       @QueryParam("done") @Nullable String done) {
-    CaseView view = openCase(ReadKind.HISTORY);
-    Optional<List<PrivateNote>> notes = noteService.list(user(), reference, ReadKind.HISTORY);
-    if (note.isEmpty() || notes.isEmpty()) {
+    CaseOverviewService.CaseHistory history = openHistory();
+    CaseView view = history.view();
+    if (note.isEmpty() || !view.toDeclare().isEmpty()) {
       return PageResponses.movedTo(HistoryTab.url(view), "", done);
     }
-    Optional<PrivateNote> edited = findNote(notes.get(), note);
-    return flow(view, notes.get(), edited.isPresent())
+    Optional<PrivateNote> edited = findNote(history.notes(), note);
+    return flow(view, history.notes(), edited.isPresent())
         .show(edited.map(PrivateNoteForm::prefill).orElseGet(FormData::empty));
   }
 
@@ -59,9 +61,9 @@ public class NotesController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    CaseView view = openCase(ReadKind.HISTORY);
-    List<PrivateNote> notes =
-        noteService.list(user(), reference, ReadKind.HISTORY).orElseGet(List::of);
+    CaseOverviewService.CaseHistory history = openHistory();
+    CaseView view = history.view();
+    List<PrivateNote> notes = history.notes();
     if (data.is("do", "share")) {
       return share(view, notes, data);
     }
@@ -71,6 +73,10 @@ public class NotesController extends AbstractController {
         flow(view, notes, note.before().isPresent())
             .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
     return flow.ifValid(data, () -> save(view, note, flow));
+  }
+
+  private CaseOverviewService.CaseHistory openHistory() {
+    return caseOverviewService.history(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private Response save(CaseView view, PrivateNoteForm note, FormFlow flow) {
