@@ -510,12 +510,13 @@
         </executions>
         <configuration>
           <forkCount>${test.services}</forkCount>
-          <!-- these run in SharedDemoSuiteIT, StorySuiteIT and ProductionLikeSuiteIT; -Dit.test still selects one -->
+          <!-- these run in the classes named *SuiteIT; -Dit.test still selects one -->
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>org/candour/deploy/browser/*</exclude>
             <exclude>org/candour/deploy/http/*</exclude>
             <exclude>org/candour/deploy/stories/*</exclude>
+            <exclude>**/ConfidentialityIT.java,**/IsolationIT.java</exclude>
             <exclude>**/DailyBackupJobIT.java,**/GeneratedClientIT.java,**/PolicyCommandIT.java,**/RefusalsIT.java</exclude>
             <exclude>**/AccountChangeIT.java,**/EndSessionsIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
           </excludes>

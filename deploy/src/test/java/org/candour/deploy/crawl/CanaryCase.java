@@ -56,6 +56,11 @@ final class CanaryCase {
     sandboxOf = Optional.of(realPartnership);
   }
 
+  /** In a sandbox, only one role can read at a time. */
+  boolean isSandbox() {
+    return sandboxOf.isPresent();
+  }
+
   Disclosures disclosures() {
     return disclosures;
   }

@@ -3,10 +3,15 @@ package org.candour.deploy.crawl;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +32,9 @@ final class CanaryCrawl {
   private final CanaryCase subject;
   private final CanaryRoutes urls;
   private final Set<String> answered;
-  private final List<String> problems = new ArrayList<>();
+  private final List<String> problems = Collections.synchronizedList(new ArrayList<>());
+  private final Set<Role> havePosted = ConcurrentHashMap.newKeySet();
+  private final Set<String> answeredPosts = ConcurrentHashMap.newKeySet();
 
   /**
    * For one case.
@@ -43,25 +50,69 @@ final class CanaryCrawl {
   /** Crawls, and returns every difference from the table. */
   List<String> run(Set<Role> roles, Function<Role, List<CrawlEndpoint>> routes) {
     problems.addAll(subject.setupFailures());
-    for (Role role : roles) {
-      if (role == Role.VISITOR) {
-        readPublicPage();
-        continue;
-      }
-      subject.ids("pack").forEach(pack -> requestPdf(role, pack));
-      routes.apply(role).forEach(route -> read(role, route));
-      search(role);
-      requestSubjectAccess(role);
-      subject.ids("chronology import").forEach(url -> previewImport(role, url));
+    // One reader keeps only one core busy.
+    ExecutorService readers = Executors.newFixedThreadPool(subject.isSandbox() ? 1 : 2);
+    try {
+      CompletableFuture.allOf(
+              roles.stream()
+                  .map(role -> CompletableFuture.runAsync(() -> readAs(role, routes), readers))
+                  .toArray(CompletableFuture<?>[]::new))
+          .join();
+    } finally {
+      readers.shutdown();
     }
     checkNothingIsLeftOut();
     problems.addAll(subject.disclosures().differences(roles));
     return problems.stream().distinct().toList();
   }
 
+  private void readAs(Role role, Function<Role, List<CrawlEndpoint>> routes) {
+    if (role == Role.VISITOR) {
+      readPublicPage();
+    } else {
+      readByPosting(role);
+      routes.apply(role).forEach(route -> read(role, route));
+    }
+  }
+
+  /**
+   * Requests the routes that only read, although they are not GETs, unless the role has done so.
+   */
+  void readByPosting(Role role) {
+    if (!havePosted.add(role)) {
+      return;
+    }
+    subject.ids("pack").forEach(pack -> requestPdf(role, pack));
+    search(role);
+    requestSubjectAccess(role);
+    subject.ids("chronology import").forEach(url -> previewImport(role, url));
+  }
+
+  /** Returns the method and path of each request other than a GET that has been answered. */
+  Set<String> answeredPosts() {
+    return answeredPosts;
+  }
+
+  /** Requests each route that has not answered yet, in one role after another until it does. */
+  void findReaders(List<CrawlEndpoint> routes) {
+    for (Role role : subject.roles()) {
+      routes.stream()
+          .filter(route -> !answered.contains(route.what()) && role != Role.VISITOR)
+          .forEach(route -> read(role, route));
+    }
+  }
+
+  private CrawlResponse send(Role role, CrawlRequest request) {
+    CrawlResponse response = subject.send(role, request);
+    if (response.isSuccessful() && !request.method().equals("GET")) {
+      answeredPosts.add(request.method() + " " + request.path().replaceFirst("[?].*", ""));
+    }
+    return response;
+  }
+
   private void read(Role role, CrawlEndpoint route) {
     for (String url : urlsOf(route)) {
-      CrawlResponse response = subject.send(role, get(route.what(), url));
+      CrawlResponse response = send(role, get(route.what(), url));
       if (response.isSuccessful()) {
         answered.add(route.what());
         checkTitle(url, response);
@@ -101,7 +152,7 @@ final class CanaryCrawl {
     if (!visited.add(url)) {
       return;
     }
-    CrawlResponse response = subject.send(Role.VISITOR, get("GET " + url, url));
+    CrawlResponse response = send(Role.VISITOR, get("GET " + url, url));
     if (response.contains(subject.id("reference"))) {
       problems.add("LEAK: the case's reference is on " + url);
     }
@@ -118,7 +169,7 @@ final class CanaryCrawl {
   private void previewImport(Role role, String url) {
     String json = "{\"file\": \"" + chronology("A visit") + "\"}";
     CrawlResponse preview =
-        subject.send(
+        send(
             role,
             new CrawlRequest("importChronology", "POST", url, "application/json", json, Map.of()));
     if (preview.status() >= 500 || (preview.isSuccessful() && role != Role.DRAFTER)) {
@@ -140,7 +191,7 @@ final class CanaryCrawl {
     checkIncludes("getBundle", "getFileOfCase");
     for (Canary canary : OUTSIDE_CASES) {
       if (words.storedCanaries().contains(canary)) {
-        String found = subject.send(Role.UNIT, searchForPerson(words.word(canary))).body();
+        String found = send(Role.UNIT, searchForPerson(words.word(canary))).body();
         if (!found.contains("\"meeting:") && !found.contains("\"case:")) {
           problems.add("HIDDEN: a subject access request does not find " + canary);
         }
@@ -159,9 +210,9 @@ final class CanaryCrawl {
   private void requestPdf(Role role, String pack) {
     CrawlRequest request =
         new CrawlRequest("request for a PDF", "POST", pack + "/pdf", "", "", Map.of());
-    if (subject.send(role, request).isSuccessful()) {
+    if (send(role, request).isSuccessful()) {
       CrawlRequest download = get(PACK_PDF, pack + "/pdf");
-      Polling.until(role + " has " + pack, () -> subject.send(role, download).isSuccessful());
+      Polling.until(role + " has " + pack, () -> send(role, download).isSuccessful());
     }
   }
 
@@ -175,10 +226,9 @@ final class CanaryCrawl {
     for (Function<String, CrawlRequest> search : searches(role)) {
       String absent = words.absentWord();
       CrawlResponse nothing =
-          subject.send(role, search.apply(absent)).substituting("WORD", absent).normalised();
+          send(role, search.apply(absent)).substituting("WORD", absent).normalised();
       CrawlRequest request = search.apply(forbidden);
-      CrawlResponse found =
-          subject.send(role, request).substituting("WORD", forbidden).normalised();
+      CrawlResponse found = send(role, request).substituting("WORD", forbidden).normalised();
       if (!found.equals(nothing)) {
         problems.add("LEAK: " + role + " finds by " + request.operation() + found.diff(nothing));
       }
@@ -191,6 +241,9 @@ final class CanaryCrawl {
           && !words.isPermitted(canary, role)) {
         mustNotFindSubject(role);
       }
+    }
+    if (role == Role.UNIT && words.storedCanaries().contains(Canary.SUBJECT_NAME)) {
+      send(role, referredBefore(words.word(Canary.SUBJECT_NAME)));
     }
     if (role == Role.RESPONDENT && words.storedCanaries().contains(Canary.RETURN_FILE)) {
       mustFind(role, Canary.RETURN_FILE, words.wordInFile(Canary.RETURN_FILE));
@@ -217,7 +270,7 @@ final class CanaryCrawl {
                 selection + ", \"redact\": [\"Sam Reed\"]}"),
             user.form(page, fields + "&step=choose"),
             user.form(page + "/bundle", fields + "&copy=full"))) {
-      CrawlResponse response = subject.send(role, request);
+      CrawlResponse response = send(role, request);
       if (response.isSuccessful() != (role == Role.UNIT)) {
         problems.add("ERROR: " + role + " gets " + response.status() + " from " + request.path());
       }
@@ -225,7 +278,7 @@ final class CanaryCrawl {
   }
 
   private void mustFind(Role role, Canary canary, String word) {
-    CrawlResponse found = subject.send(role, find(word));
+    CrawlResponse found = send(role, find(word));
     if (!found.contains(subject.id("reference"))) {
       problems.add("HIDDEN: " + role + " does not find " + canary + " by searching");
     }
@@ -233,10 +286,8 @@ final class CanaryCrawl {
 
   private void mustNotFindSubject(Role role) {
     String name = subject.disclosures().word(Canary.SUBJECT_NAME);
-    String facts = "{\"facts\": {\"child-name\": \"" + name + "\"}}";
-    for (CrawlRequest request :
-        List.of(find(name), post("findReferredBefore", "/referred-before", facts))) {
-      if (subject.send(role, request).contains(subject.id("reference"))) {
+    for (CrawlRequest request : List.of(find(name), referredBefore(name))) {
+      if (send(role, request).contains(subject.id("reference"))) {
         problems.add(
             "LEAK: " + role + " finds the case by its subject's name in " + request.operation());
       }
@@ -257,6 +308,12 @@ final class CanaryCrawl {
 
   private CrawlRequest searchForPerson(String name) {
     return post("searchForPerson", "/subject-access/search", "{\"names\": [\"" + name + "\"]}");
+  }
+
+  private CrawlRequest referredBefore(String name) {
+    String fact = subject.ids("name fact").stream().findFirst().orElse("child-name");
+    String facts = "{\"facts\": {\"" + fact + "\": \"" + name + "\"}}";
+    return post("findReferredBefore", "/referred-before", facts);
   }
 
   private CrawlRequest find(String word) {

@@ -64,6 +64,13 @@ final class CanaryRoutes {
           "GET /p/{partnership}/reports/{register}/{period}",
           "getPeopleJournal");
 
+  /** Routes about audits, publication, review documents and letters to the family. */
+  private static final Pattern NOT_IN_MAIN_SCENARIO =
+      Pattern.compile(
+          "getScrutiny(Audit|Worksheet|Report)\\w*|getAudit(Form|Sheet|Report\\w*)?|getBulletinFile"
+              + "|getPublication|getContactLetter|GET /p/.*/(audit|publication|audits/\\{reference}"
+              + "|documents/\\{document}|\\{member}/letters|\\{learningItem}/files)(/.*)?");
+
   /** The query that makes a route show the most, by the end of its path. */
   private static final Map<String, String> QUERIES =
       Map.ofEntries(
@@ -99,6 +106,11 @@ final class CanaryRoutes {
     return MAIN_CHANNELS.contains(route.what())
         || route.template().endsWith("/bodies/{body}/business")
         || route.template().contains("{partnership}/scrutiny/audits");
+  }
+
+  /** Whether MK Together's scenario has what the route is about. If not, another scenario has. */
+  static boolean isInMainScenario(CrawlEndpoint route) {
+    return !NOT_IN_MAIN_SCENARIO.matcher(route.what()).matches();
   }
 
   static boolean isCaseIndependent(CrawlEndpoint route) {

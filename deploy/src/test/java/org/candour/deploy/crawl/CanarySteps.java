@@ -17,11 +17,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.TestClock;
 
 /** The parts of a review that are the same in every framework, each storing its canaries. */
 final class CanarySteps {
+  private static final Pattern NAME_FACT = Pattern.compile("'([a-z-]+)': '\\$SUBJECT_NAME'");
+
   private final CanaryCase subject;
 
   CanarySteps(CanaryCase subject) {
@@ -29,6 +32,10 @@ final class CanarySteps {
   }
 
   void refer(Role referrer, String referral, Object... values) {
+    NAME_FACT
+        .matcher(referral)
+        .results()
+        .forEach(fact -> subject.remember("name fact", fact.group(1)));
     JsonNode referred = subject.post(referrer, subject.api() + "/cases", referral, values);
     subject.remember("reference", referred.path("reference").asText());
     subject.remember("review", "review-1");

@@ -1,5 +1,6 @@
 package org.candour.deploy.crawl;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.mail.MessagingException;
@@ -10,23 +11,30 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.assertj.core.util.Throwables;
+import org.candour.deploy.http.RouteSnapshots;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.MailingDemo;
 import org.candour.deploy.launch.TestScope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The canary test: within a partnership, users see only what their task needs.
@@ -38,88 +46,76 @@ import org.junit.jupiter.api.TestInstance;
  * <p>{@code deploy/test} plays one scenario, in which an asked agency reads every route and five
  * other roles the main channels. {@code deploy/test whole} plays them all, or those whose names
  * match {@code -Dcandour.scenarios}.
+ *
+ * <p>The checks across scenarios store any scenario that has not been played, so each test can run
+ * alone. They come last because they then have least to do and most to check.
  */
+@Tag("sampled")
+@Tag("canary")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConfidentialityIT {
+  private static final String MAIN_SCENARIO = "mkTogether";
   private static final Set<Role> MAIN_ROLES =
       EnumSet.of(
           Role.UNIT, Role.DECIDER, Role.CONFLICTED, Role.REFERRER, Role.RESPONDENT, Role.VISITOR);
 
-  private final Set<String> answered = new HashSet<>();
-  private final List<CanaryCase> cases = new ArrayList<>();
-  private final List<String> differences = new ArrayList<>();
+  private final Map<String, Supplier<CanaryCase>> scenarios = new LinkedHashMap<>();
+  private final Map<String, CanaryCase> stored = new LinkedHashMap<>();
+  private final Map<CanaryCase, CanaryCrawl> crawls = new HashMap<>();
+  private final Set<String> answered = ConcurrentHashMap.newKeySet();
   private MailingDemo demo;
-  private CanaryScenarios scenarios;
   private List<CrawlEndpoint> routes;
 
   @BeforeAll
-  void playScenarios() throws Exception {
-    demo = MailingDemo.start("canary-home");
+  void startDemo() throws Exception {
+    demo = CrawledDemo.forCanaries();
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     DemoSignInClient door = DemoSignInClient.of(http, demo.service().baseUrl());
-    scenarios = new CanaryScenarios(new DemoUsers(door));
     CrawlRequest specification = new CrawlRequest("", "GET", "/api/openapi", "", "", Map.of());
     String openApi = CrawlUser.notSignedIn(door, new SharedCookieJar()).send(specification).body();
     routes =
         Stream.concat(
                 OpenApiEndpointReader.of(openApi).operations().stream(),
                 PageRouteScanner.ofPages().stream())
+            .filter(route -> route.method().equals("GET"))
             .toList();
-    play("mkTogether", this::playMkTogether);
+
+    CanaryScenarios all = new CanaryScenarios(new DemoUsers(door));
+    scenarios.put(MAIN_SCENARIO, () -> withSurveyComment(all.mkTogether()));
     if (TestScope.WHOLE) {
-      play("auditOfCaseFiles", () -> crawl(scenarios.auditOfCaseFiles()));
-      play("selfAssessment", () -> crawl(scenarios.selfAssessment()));
-      play("published", () -> crawl(scenarios.published()));
-      play("underWay", () -> crawl(scenarios.underWay()));
-      play("dudley", this::playDudley);
-      play("stockport", () -> crawl(scenarios.stockport()));
-      play("kent", () -> crawl(scenarios.kent()));
-      play("kentBeforeThePanel", () -> crawl(scenarios.kentBeforeThePanel()));
-      play("fromTemplate", () -> crawl(scenarios.fromTemplate()));
-      play("withReviewers", () -> crawl(scenarios.withReviewers()));
-      play("handover", () -> crawl(scenarios.handover()));
-      play("schools", () -> crawl(scenarios.schools()));
-      play("sandbox", () -> crawl(scenarios.sandbox()));
+      scenarios.put("auditOfCaseFiles", all::auditOfCaseFiles);
+      scenarios.put("selfAssessment", all::selfAssessment);
+      scenarios.put("published", all::published);
+      scenarios.put("underWay", all::underWay);
+      scenarios.put("dudley", () -> withNoticeToAgencies(all.dudley()));
+      scenarios.put("stockport", all::stockport);
+      scenarios.put("kent", all::kent);
+      scenarios.put("kentBeforeThePanel", all::kentBeforeThePanel);
+      scenarios.put("fromTemplate", all::fromTemplate);
+      scenarios.put("withReviewers", all::withReviewers);
+      scenarios.put("handover", all::handover);
+      scenarios.put("schools", all::schools);
+      scenarios.put("sandbox", all::sandbox);
     }
   }
 
   @AfterAll
-  void stopDemo() {
-    demo.close();
+  void leaveDemo() {
+    CrawledDemo.leave(demo);
   }
 
-  /** A scenario that cannot be set up is a difference, so that it does not hide the later ones. */
-  private void play(String name, Runnable scenario) {
-    if (!name.matches(System.getProperty("candour.scenarios", ".*"))) {
-      return;
-    }
-    int earlier = differences.size();
-    try {
-      scenario.run();
-    } catch (RuntimeException | AssertionError e) {
-      differences.add(name + ": NOT PLAYED: " + Throwables.getStackTrace(e));
-    }
-    List<String> found = differences.subList(earlier, differences.size());
-    System.out.println("Confidentiality, " + name + ": " + found.size() + " differences");
-    found.forEach(System.out::println);
-  }
-
-  private void playMkTogether() {
-    CanaryCase mk = scenarios.mkTogether();
+  private CanaryCase withSurveyComment(CanaryCase mk) {
     new CanaryLearning(mk).surveyComment(new DatabaseClient(demo.service().home()));
-    crawl(mk);
-    assertThat(List.of(Canary.SUBJECT_NAME, Canary.RELATIVE_NAME, Canary.MEETING_VENUE))
-        .as("on the front sheet")
-        .allMatch(canary -> mk.disclosures().hasRead(Role.DECIDER, canary, CanaryCrawl.PACK_PDF));
+    return mk;
   }
 
-  private void playDudley() {
-    CanaryCase dudley = scenarios.dudley();
+  private static CanaryCase withNoticeToAgencies(CanaryCase dudley) {
     List<Role> agencies = List.of(Role.REFERRER, Role.RESPONDENT, Role.DRAFTER);
     assertThat(agencies).as("before the notice").noneMatch(role -> readsOutcome(dudley, role));
     new CanarySteps(dudley).complete("others-informed");
     assertThat(agencies).as("after the notice").allMatch(role -> readsOutcome(dudley, role));
-    crawl(dudley);
+    return dudley;
   }
 
   /** The outcome is an option of the framework, so it has no canary word. */
@@ -129,84 +125,118 @@ class ConfidentialityIT {
         .anyMatch(json -> json.contains('"' + subject.id("option") + '"'));
   }
 
-  private void crawl(CanaryCase subject) {
-    cases.add(subject);
+  private CanaryCase store(String scenario) {
+    return stored.computeIfAbsent(scenario, name -> scenarios.get(name).get());
+  }
 
+  private List<CanaryCase> storeAll() {
+    return scenarios.keySet().stream().map(this::store).toList();
+  }
+
+  private CanaryCrawl crawlOf(CanaryCase subject) {
+    return crawls.computeIfAbsent(subject, key -> new CanaryCrawl(key, answered));
+  }
+
+  Stream<String> chosenScenarios() {
+    String chosen = System.getProperty("candour.scenarios", ".*");
+    return scenarios.keySet().stream().filter(name -> name.matches(chosen));
+  }
+
+  @Order(1)
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("chosenScenarios")
+  void each_role_reads_what_the_table_says_and_nothing_else(String scenario) {
+    CanaryCase subject = store(scenario);
     Set<Role> thorough = TestScope.WHOLE ? subject.roles() : Set.of(Role.RESPONDENT);
-    List<CrawlEndpoint> main = readRoutes().filter(CanaryRoutes::isMainChannel).toList();
-    boolean readsPolicy = !subject.ids("draft").isEmpty();
-    List<CrawlEndpoint> read =
-        readRoutes()
-            .filter(route -> readsPolicy || !CanaryRoutes.isCaseIndependent(route))
-            .toList();
-    String scenario = subject.id("partnership") + " " + subject.id("reference") + ": ";
-    new CanaryCrawl(subject, answered)
-        .run(
-            TestScope.WHOLE ? subject.roles() : MAIN_ROLES,
-            role -> thorough.contains(role) ? read : main)
-        .forEach(difference -> differences.add(scenario + difference));
+    List<CrawlEndpoint> main = routes.stream().filter(CanaryRoutes::isMainChannel).toList();
+    List<CrawlEndpoint> all = subject.ids("draft").isEmpty() ? routesAboutCases() : routes;
+
+    List<String> differences =
+        crawlOf(subject)
+            .run(
+                TestScope.WHOLE ? subject.roles() : MAIN_ROLES,
+                role -> thorough.contains(role) ? all : main);
+
+    assertThat(String.join("\n", differences)).as(scenario).isEmpty();
+  }
+
+  private List<CrawlEndpoint> routesAboutCases() {
+    return routes.stream().filter(route -> !CanaryRoutes.isCaseIndependent(route)).toList();
   }
 
   @Test
-  void each_role_reads_what_the_table_says_and_nothing_else() {
-    assertThat(String.join("\n", differences)).isEmpty();
-  }
+  void the_front_sheet_of_a_pack_names_the_subject_the_family_and_the_venue() {
+    CanaryCase mk = store(MAIN_SCENARIO);
 
-  private Stream<CrawlEndpoint> readRoutes() {
-    return routes.stream().filter(route -> route.method().equals("GET"));
+    crawlOf(mk).readByPosting(Role.DECIDER);
+
+    assertThat(List.of(Canary.SUBJECT_NAME, Canary.RELATIVE_NAME, Canary.MEETING_VENUE))
+        .allMatch(canary -> mk.disclosures().hasRead(Role.DECIDER, canary, CanaryCrawl.PACK_PDF));
   }
 
   @Test
   @Tag("long")
   void every_canary_is_stored_and_every_role_is_played() {
-    Set<Canary> stored = EnumSet.noneOf(Canary.class);
-    Set<Role> played = EnumSet.noneOf(Role.class);
-    for (CanaryCase subject : cases) {
-      stored.addAll(subject.disclosures().storedCanaries());
-      played.addAll(subject.roles());
+    Set<Canary> canaries = EnumSet.noneOf(Canary.class);
+    Set<Role> roles = EnumSet.noneOf(Role.class);
+    for (CanaryCase subject : storeAll()) {
+      canaries.addAll(subject.disclosures().storedCanaries());
+      roles.addAll(subject.roles());
     }
-    assertThat(stored).containsExactly(Canary.values());
-    assertThat(played).containsExactly(Role.values());
+
+    assertThat(canaries).containsExactly(Canary.values());
+    assertThat(roles).containsExactly(Role.values());
   }
 
   /** A route that refuses every role has been requested wrongly, and has proved nothing. */
   @Test
-  @Tag("long")
   void every_route_about_cases_answers_at_least_one_role() {
-    Stream<String> aboutCases =
-        readRoutes()
-            .filter(route -> !CanaryRoutes.isCaseIndependent(route))
-            .map(CrawlEndpoint::what);
-    assertThat(aboutCases.filter(route -> !answered.contains(route))).isEmpty();
-  }
-
-  /** GET routes are all crawled. Any other route could also be a read, so it has to be listed. */
-  @Test
-  void every_other_route_is_classified() throws IOException {
-    List<String> others =
-        routes.stream()
-            .filter(route -> !route.method().equals("GET"))
-            .map(route -> route.method() + " " + route.template())
-            .distinct()
+    List<CrawlEndpoint> expected =
+        routesAboutCases().stream()
+            .filter(route -> TestScope.WHOLE || CanaryRoutes.isInMainScenario(route))
             .toList();
-    try (InputStream list = getClass().getResourceAsStream("/canary/non-get-routes.txt")) {
-      Stream<String> listed =
-          new String(list.readAllBytes(), StandardCharsets.UTF_8)
-              .lines()
-              .filter(line -> !line.isBlank() && !line.startsWith("#"));
-      assertThat(listed)
-          .as("deploy/src/test/resources/canary/non-get-routes.txt")
-          .containsExactlyInAnyOrderElementsOf(others);
-    }
+
+    storeAll().forEach(subject -> crawlOf(subject).findReaders(expected));
+
+    assertThat(expected).hasSizeGreaterThan(200);
+    assertThat(expected.stream().map(CrawlEndpoint::what).filter(not(answered::contains)))
+        .isEmpty();
+  }
+
+  /**
+   * GET routes are all crawled. Any other route is crawled only if {@link CanaryCrawl} knows it.
+   */
+  @Test
+  void every_other_route_that_reads_is_crawled_and_answers() {
+    CanaryCrawl crawl = crawlOf(store(MAIN_SCENARIO));
+
+    crawl.readByPosting(Role.UNIT);
+    crawl.readByPosting(Role.DRAFTER);
+
+    List<String> marked = RouteSnapshots.markedAsReads();
+    assertThat(crawl.answeredPosts().stream().map(request -> routeOf(request, marked)).distinct())
+        .as("the routes marked as reads in deploy/src/test/resources/routes")
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(marked);
+  }
+
+  private static String routeOf(String request, List<String> routes) {
+    return routes.stream()
+        .filter(route -> request.matches(route.replaceAll("\\{[^/]+}", "[^/]+")))
+        .findFirst()
+        .orElse(request);
   }
 
   @Test
+  @Order(Order.DEFAULT + 1)
   void emails_contain_no_stored_text_except_where_a_meeting_is() throws Exception {
+    List<CanaryCase> cases = storeAll();
     demo.sendWaitingMail();
     StringBuilder emails = new StringBuilder();
     for (MimeMessage email : demo.received()) {
       emails.append(email.getSubject()).append('\n').append(textOf(email));
     }
+
     assertThat(emails).contains("Action needed");
     assertThat(cases.stream().flatMap(c -> c.disclosures().canariesIn(emails.toString()).stream()))
         .isSubsetOf(Canary.JOINING_LINK, Canary.MEETING_VENUE);
@@ -227,8 +257,11 @@ class ConfidentialityIT {
   }
 
   @Test
+  @Order(Order.DEFAULT + 2)
   void the_log_contains_no_stored_text() {
+    List<CanaryCase> cases = storeAll();
     String log = demo.service().log();
+
     assertThat(cases).isNotEmpty().flatMap(c -> c.disclosures().canariesIn(log)).isEmpty();
   }
 }

@@ -2,6 +2,7 @@ package org.candour.deploy.crawl;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ final class DemoUsers {
     this.door = door;
   }
 
-  CrawlUser signedIn(String person) {
+  synchronized CrawlUser signedIn(String person) {
     return signedIn.computeIfAbsent(
         person,
         id ->
@@ -38,6 +39,11 @@ final class DemoUsers {
   String strangerTo(String partnership, Set<String> taken) {
     List<DemoSignInClient.Person> people = new ArrayList<>(door.people());
     Collections.rotate(people, partnership.hashCode());
+    if (partnership.equals("mk-together")) {
+      // The isolation crawl may come next, and needs Dudley's and Kent's people to be strangers
+      // here.
+      people.sort(Comparator.comparing(person -> !person.partnership().equals("stockport")));
+    }
     String stranger =
         people.stream()
             .map(DemoSignInClient.Person::id)

@@ -56,7 +56,7 @@ final class Disclosures {
     return word(new Marker(canary, true));
   }
 
-  private String word(Marker marker) {
+  private synchronized String word(Marker marker) {
     int index = marker.canary().ordinal();
     String word =
         "zqcanary"
@@ -96,7 +96,7 @@ final class Disclosures {
     return (char) ('a' + index);
   }
 
-  Set<Canary> storedCanaries() {
+  synchronized Set<Canary> storedCanaries() {
     return stored.values().stream()
         .map(Marker::canary)
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Canary.class)));
@@ -107,7 +107,7 @@ final class Disclosures {
     return markersIn(text).stream().map(Marker::canary).toList();
   }
 
-  private List<Marker> markersIn(String text) {
+  private synchronized List<Marker> markersIn(String text) {
     return WORD.matcher(text.toLowerCase(Locale.ROOT))
         .results()
         .map(found -> found.group())
@@ -117,7 +117,7 @@ final class Disclosures {
   }
 
   /** Notes every word that a response has and its request did not. */
-  void record(Role role, CrawlRequest request, CrawlResponse response) {
+  synchronized void record(Role role, CrawlRequest request, CrawlResponse response) {
     List<Marker> sent = markersIn(request.toString());
     for (Marker marker : markersIn(response.head() + response.body())) {
       if (!sent.contains(marker)) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.deploy.crawl.OwnTenantCrawl.Tenant;
 import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.MailingDemo;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.TestScope;
 import org.junit.jupiter.api.AfterAll;
@@ -42,6 +43,8 @@ import org.junit.jupiter.api.TestInstance;
  * the controller classes, so new ones are crawled automatically, and one that cannot be filled
  * fails the test.
  */
+@Tag("sampled")
+@Tag("isolation")
 @DisplayName("Of another partnership")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IsolationIT {
@@ -64,6 +67,7 @@ class IsolationIT {
               .toUpperCase(Locale.ROOT));
   private static final boolean WHOLE = DEPTH == Depth.WHOLE;
 
+  private Optional<MailingDemo> takenOver;
   private RunningService service;
   private DemoSignInClient door;
   private TenantTestData miltonKeynes;
@@ -81,17 +85,17 @@ class IsolationIT {
   private final Map<String, CrawlUser> signedIn = new HashMap<>();
   private final Map<String, CrawlUser> tooLate = new HashMap<>();
 
-  /** The crawl changes policies, people and calendars, so it does not share a service. */
   @BeforeAll
   void make_something_of_everything_in_both() throws Exception {
-    service = RunningService.start();
+    takenOver = CrawledDemo.takeOver();
+    service = takenOver.map(MailingDemo::service).orElseGet(CrawledDemo::withoutMail);
     logged = service.log().lines().collect(Collectors.toCollection(HashSet::new));
     createTestData(service.baseUrl());
   }
 
   @AfterAll
   void stop_the_service() {
-    service.close();
+    takenOver.ifPresentOrElse(MailingDemo::close, service::close);
   }
 
   void createTestData(URI address) throws Exception {
@@ -111,11 +115,7 @@ class IsolationIT {
             signIn("a nurse", "kent", "rachel-tan"));
     CrawlUser contact = signIn("who answers for an agency", "mk-together", "tom-ferris");
     CrawlUser[] inMk = {signIn("the scrutineer", "mk-together", "imran-qureshi"), contact};
-    Tenant spareMk =
-        tenant(
-            DEPTH == Depth.ONCE ? miltonKeynes : made("mk-together").withProposalBy(contact),
-            dudley.marks(),
-            inMk);
+    Tenant spareMk = tenant(made("mk-together").withProposalBy(contact), dudley.marks(), inMk);
     inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
     if (DEPTH != Depth.ONCE) {
       Tenant spareDudley = tenant(made("dudley"), miltonKeynes.marks());
@@ -140,9 +140,6 @@ class IsolationIT {
     OwnTenantCrawl each =
         new OwnTenantCrawl(
             operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
-    if (DEPTH == Depth.ONCE) {
-      return each.discover(home, List.of(fallbacks));
-    }
     TenantTestData forApi = made(partnership);
     TenantTestData forPages = made(partnership);
     List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
@@ -218,8 +215,8 @@ class IsolationIT {
     assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
   }
 
+  /** Otherwise a wrongly filled URL would pass as isolated, because it is found nowhere. */
   @Test
-  @Tag("long")
   void every_endpoint_can_be_called_with_the_tenants_own_data() {
     assertEquals(Map.of(), foundNowhere);
   }

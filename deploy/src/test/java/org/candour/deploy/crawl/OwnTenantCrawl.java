@@ -91,7 +91,7 @@ final class OwnTenantCrawl {
   }
 
   /** Returns the routes with the forms that their pages show, and changes nothing. */
-  List<CrawlEndpoint> discover(Tenant home, List<Tenant> fallbacks) {
+  private List<CrawlEndpoint> discover(Tenant home, List<Tenant> fallbacks) {
     readPages(home);
     fallbacks.forEach(this::readMissingForms);
     List<CrawlEndpoint> filled = new ArrayList<>();

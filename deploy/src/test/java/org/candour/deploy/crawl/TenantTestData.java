@@ -599,12 +599,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         "the examples have run", () -> !unit.send(checks).contains("examples are running"));
   }
 
-  /**
-   * Creates two webhooks: one that remains and one that the crawl removes. Neither receives
-   * anything, because the service has no public URL.
-   */
+  /** Creates two webhooks: one that remains and one that the crawl removes. */
   private static void webhooks(CrawlUser unit, String base, Map<String, String> all) {
-    String address = "https://cases.example.org/told";
+    String address = CrawledDemo.webhookReceiver().toString();
     for (String name : List.of("callback", "endCallback:callback")) {
       JsonNode made = post(unit, base + "/callbacks", "{'address': '" + address + "'}");
       all.put(name, made.at("/made/callback").asText());

@@ -3,6 +3,7 @@ package org.candour.deploy.launch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The start of the command line with which tests run the packaged service and its commands. */
 public final class JavaCommand {
@@ -21,6 +22,19 @@ public final class JavaCommand {
           "-XX:+UseTransparentHugePages",
           "-XX:MetaspaceSize=256m",
           "-Xmx768m");
+
+  /** JVM options for a service that answers enough requests to gain from the C2 JIT compiler. */
+  public static final List<String> LONG_RUNNING =
+      Stream.concat(
+              FAST_STARTUP.stream(),
+              Stream.of(
+                  "-XX:TieredStopAtLevel=4",
+                  "-XX:ReservedCodeCacheSize=320m",
+                  // C2 pays off sooner if it inlines little
+                  "-XX:MaxInlineLevel=5",
+                  "-XX:FreqInlineSize=100",
+                  "-XX:InlineSmallCode=1000"))
+          .toList();
 
   private JavaCommand() {}
 

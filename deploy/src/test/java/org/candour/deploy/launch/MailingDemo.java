@@ -5,19 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.internet.MimeMessage;
+import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A demo that sends its email to a mail server of its own. */
 public record MailingDemo(RunningService service, GreenMail mailServer) implements AutoCloseable {
+  /** Starts it in the named data directory. Its emails link back to itself. */
   public static MailingDemo start(String name) {
+    return start(name, Map.of(), JavaCommand.FAST_STARTUP);
+  }
+
+  /** Starts it with further environment settings, and with these JVM options. */
+  public static MailingDemo start(
+      String name, Map<String, String> environment, List<String> options) {
+    Path home = SeededDemo.copy(name);
     GreenMail mailServer =
         new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
     mailServer.start();
-    return new MailingDemo(
-        RunningService.withMail(name, mailServer.getSmtp().getPort()), mailServer);
+    int port = RunningService.freePort();
+    Map<String, String> settings = new HashMap<>(environment);
+    settings.putAll(TestClock.settings());
+    settings.put("CANDOUR_MAIL_HOST", "127.0.0.1");
+    settings.put("CANDOUR_MAIL_PORT", Integer.toString(mailServer.getSmtp().getPort()));
+    settings.put("CANDOUR_MAIL_ENCRYPTION", "none");
+    settings.put("CANDOUR_MAIL_FROM", "candour@example.org");
+    settings.put("CANDOUR_ADDRESS_PUBLIC", "http://127.0.0.1:" + port);
+    return new MailingDemo(RunningService.start(home, port, settings, options), mailServer);
   }
 
   public List<MimeMessage> received() {

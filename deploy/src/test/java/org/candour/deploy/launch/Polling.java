@@ -18,9 +18,14 @@ public final class Polling {
     return Awaitility.await(description)
         .atMost(Duration.ofMinutes(5))
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(250))
+        .pollInterval(Polling::pause)
         .pollInSameThread() // a browser page belongs to one thread
         .dontCatchUncaughtExceptions()
         .until(read, expected);
+  }
+
+  /** Grows to a second, because a poll takes processor time from the work that it waits for. */
+  private static Duration pause(int polls, Duration previous) {
+    return Duration.ofMillis(Math.min(100L * polls, 1_000));
   }
 }

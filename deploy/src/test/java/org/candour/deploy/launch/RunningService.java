@@ -72,33 +72,12 @@ public final class RunningService implements AutoCloseable {
 
   /** Starts a demo in a fresh data directory, with monitoring enabled. */
   public static RunningService start() {
-    Path home = SeededDemo.copy("demo-home");
-    return start(
-        home,
-        freePort(),
-        Map.of(METRICS, Integer.toString(freePort()), "CANDOUR_LOG_FORMAT", "json"));
+    return demo(Map.of(METRICS, Integer.toString(freePort()), "CANDOUR_LOG_FORMAT", "json"));
   }
 
-  /**
-   * Starts the service in the named data directory, sending email to this port with links back to
-   * itself.
-   */
-  public static RunningService withMail(String home, int mails) {
-    int port = freePort();
-    return start(
-        SeededDemo.copy(home),
-        port,
-        Map.of(
-            "CANDOUR_MAIL_HOST",
-            "127.0.0.1",
-            "CANDOUR_MAIL_PORT",
-            Integer.toString(mails),
-            "CANDOUR_MAIL_ENCRYPTION",
-            "none",
-            "CANDOUR_MAIL_FROM",
-            "candour@example.org",
-            "CANDOUR_ADDRESS_PUBLIC",
-            "http://127.0.0.1:" + port));
+  /** Starts a demo in a fresh data directory, with these environment settings. */
+  public static RunningService demo(Map<String, String> environment) {
+    return start(SeededDemo.copy("demo-home"), freePort(), environment);
   }
 
   /**
