@@ -743,10 +743,10 @@
               <include>src/*/java/**/*.java</include>
               <include>sign-in-server/extension/java/**/*.java</include>
             </includes>
+            <!-- also removes unused imports -->
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>
