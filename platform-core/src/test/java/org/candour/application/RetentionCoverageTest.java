@@ -122,6 +122,7 @@ class RetentionCoverageTest {
     Map<String, Value> sealed = Map.of("reason", new Value.Erased());
     assertThat(examples())
         .filteredOn(RetentionCoverageTest::holdsAnswers)
+        .isNotEmpty()
         .allMatch(event -> event.withAnswers(sealed).answers().equals(sealed))
         .allMatch(event -> event.withAnswers(sealed).withAnswers(event.answers()).equals(event));
   }

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.answers;
 import static org.candour.engine.CaseScenario.disagree;
 import static org.candour.engine.CaseScenario.done;
@@ -350,14 +351,10 @@ class CaseAssessmentTest {
 
     @Test
     void a_meeting_may_be_planned_however_early_it_is() {
-      assertTrue(
-          CaseScenario.referred()
-              .asked()
-              .offer(Offer.Act.PLAN_MEETING, "what-next")
-              .orElseThrow()
-              .refused()
-              .stream()
-              .noneMatch(r -> r.message().contains("too early")));
+      Offer offer =
+          CaseScenario.referred().asked().offer(Offer.Act.PLAN_MEETING, "what-next").orElseThrow();
+
+      assertThat(offer.refused()).isEmpty();
     }
 
     @Test

@@ -575,11 +575,11 @@ class CorrectionTest {
               .by(PeopleFixtures.MANAGER)
               .does(attendance(without(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE))));
 
-      assertTrue(
-          corrected.assessment().findings().stream()
-              .map(Assessment.Attention::reason)
-              .map(Reason::message)
-              .noneMatch(s -> s.contains(PeopleFixtures.INSPECTOR.value())));
+      assertThat(corrected.assessment().findings())
+          .map(Assessment.Attention::reason)
+          .map(Reason::message)
+          .isNotEmpty()
+          .noneMatch(message -> message.contains(PeopleFixtures.INSPECTOR.value()));
     }
   }
 

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.disagree;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.settles;
@@ -177,7 +178,7 @@ class EscalationPathTest {
 
     @Test
     void and_the_deadline_of_the_previous_level_stops() {
-      assertTrue(second.step("what-next").due().stream().noneMatch(d -> d.rule().equals(FIVE)));
+      assertThat(second.step("what-next").due()).isNotEmpty().noneMatch(d -> d.rule().equals(FIVE));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.TestDates.at;
 import static org.candour.engine.TestDates.day;
@@ -303,9 +304,9 @@ public class RecurringDutyCompletionTest {
 
   @Test
   void describes_whether_it_is_met() {
-    assertTrue(
-        Engine.duties(FRAMEWORK, DutyHistory.none(), day("Mon 2 Feb 2026"), TestDates.CALENDAR)
-            .stream()
-            .allMatch(r -> r.expected().state() == ExpectedOccurrence.State.OPEN));
+    assertThat(
+            Engine.duties(FRAMEWORK, DutyHistory.none(), day("Mon 2 Feb 2026"), TestDates.CALENDAR))
+        .isNotEmpty()
+        .allMatch(r -> r.expected().state() == ExpectedOccurrence.State.OPEN);
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -109,11 +110,11 @@ class CaseDutiesTest {
 
     @Test
     void when_it_decides_something() {
-      assertTrue(
-          withCaseDuties("told: { decision: Whether, who: manager, rule: NS-A-01, duty: Told }")
-              .errors()
-              .stream()
-              .allMatch(d -> d.kind() == Kind.UNKNOWN_KEY));
+      assertThat(
+              withCaseDuties("told: { decision: Whether, who: manager, rule: NS-A-01, duty: Told }")
+                  .errors())
+          .isNotEmpty()
+          .allMatch(d -> d.kind() == Kind.UNKNOWN_KEY);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -158,13 +159,13 @@ class PolicyTest {
 
     @Test
     void sets_no_number_of_days_for_any_step() {
-      assertTrue(
-          limits(framework).stream()
-              .allMatch(
-                  l ->
-                      l.shape() instanceof TimeLimitShape.SetByCase
-                          || (l.shape() instanceof TimeLimitShape.Within within
-                              && within.limit().skippingClosures().equals(new Days(0)))));
+      assertThat(limits(framework))
+          .isNotEmpty()
+          .allMatch(
+              l ->
+                  l.shape() instanceof TimeLimitShape.SetByCase
+                      || (l.shape() instanceof TimeLimitShape.Within within
+                          && within.limit().skippingClosures().equals(new Days(0))));
     }
 
     @Test

@@ -57,6 +57,7 @@ class OneMechanismTest {
   void a_class_names_the_services_that_it_uses() {
     assertThat(classes("", uses(Casework.class)))
         .as("only the demo, which drives every service, takes them all")
+        .isNotEmpty()
         .allMatch(name -> name.startsWith("Demo"));
   }
 

@@ -129,6 +129,7 @@ class DemoContentTest {
   @Test
   void is_given_no_work_for_a_group_that_has_never_met() {
     assertThat(casework.lists().work(MANAGER, true, 1).due().rows())
+        .isNotEmpty()
         .noneMatch(row -> row.title().equals("Delivery Group"));
   }
 

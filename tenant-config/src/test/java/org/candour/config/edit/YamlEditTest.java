@@ -1,8 +1,8 @@
 package org.candour.config.edit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ class YamlEditTest {
   @Tag("long")
   void editingABundledFrameworkChangesOnlyThatPart() {
     Map<String, Integer> counts = YamlEditRoundTrip.run(211);
-    assertTrue(counts.keySet().stream().noneMatch(key -> key.endsWith("NOT")), counts::toString);
+    assertThat(counts.keySet()).as("%s", counts).isNotEmpty().noneMatch(key -> key.endsWith("NOT"));
   }
 
   @Test

@@ -140,8 +140,10 @@ class SectionFormDefaultsTest {
                     PolicyPath.of(STEP),
                     PolicyNode.MISSING))
         .extracting(option -> option.label().toLowerCase(Locale.UK))
+        .isNotEmpty()
         .doesNotHaveDuplicates();
     assertThat(FormFieldFactory.of("agenda item").all())
+        .isNotEmpty()
         .allSatisfy(field -> assertThat(field.options()).doesNotHaveDuplicates());
   }
 

@@ -460,7 +460,10 @@ class CaseTasksTest {
 
     c.on("2026-07-15");
 
-    assertThat(tasks("director")).isEqualTo(stored).allMatch(task -> task.isOverdue(c.now()));
+    assertThat(tasks("director"))
+        .isEqualTo(stored)
+        .isNotEmpty()
+        .allMatch(task -> task.isOverdue(c.now()));
   }
 
   @Test

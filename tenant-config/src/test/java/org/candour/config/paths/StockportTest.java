@@ -1,5 +1,6 @@
 package org.candour.config.paths;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.choice;
 import static org.candour.config.paths.CaseDriver.day;
 import static org.candour.config.paths.CaseDriver.text;
@@ -69,7 +70,7 @@ class StockportTest {
 
     @Test
     void nothing_has_a_date_until_one_is_set() {
-      assertTrue(path.review().due().stream().allMatch(d -> d.dueBefore().isEmpty()));
+      assertThat(path.review().due()).isNotEmpty().allMatch(d -> d.dueBefore().isEmpty());
     }
 
     @Test

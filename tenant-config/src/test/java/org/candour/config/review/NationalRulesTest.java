@@ -147,6 +147,7 @@ class NationalRulesTest {
               .value("national rules")
               .orElseThrow();
       assertThat(PolicyNode.of(marked).texts())
+          .isNotEmpty()
           .allMatch(id -> rules.containsKey(id) && rules.get(id).national());
     }
   }

@@ -30,10 +30,12 @@ import org.candour.web.cases.overview.CasePage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.OptionCard;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class CaseOverviewTest {
   static CasePage page(CaseView view, @Nullable String review) {
     return new CaseOverviewBuilder(view).page(true, review, returns(view), Optional.empty());
@@ -162,6 +164,7 @@ class CaseOverviewTest {
             new Caller(unit.user(), "Member", List.of(), Set.of(), false, false, unit.framework()));
 
     assertThat(page(view, null).returns().get(0).rows())
+        .isNotEmpty()
         .allSatisfy(
             row -> assertThat(row.actions().chase() + row.actions().addContact()).isEmpty());
     assertThat(ManageCasePage.of(view).options())
@@ -235,6 +238,7 @@ class CaseOverviewTest {
               clock.marks().stream()
                   .map(m -> Double.parseDouble(m.labelX().replace("%", "")))
                   .toList())
+          .isNotEmpty()
           .isSorted()
           .doesNotHaveDuplicates()
           .allMatch(x -> x > 0 && x < 100);

@@ -18,10 +18,12 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Kinship;
 import org.candour.engine.family.Relationship;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("sampled")
 class GenogramTest {
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 22);
 
@@ -98,7 +100,9 @@ class GenogramTest {
       GenogramLayout layout = layout(family);
       List<String> drawn = new FamilyTree(new Kinship(family)).members();
 
+      assertThat(drawn).hasSizeGreaterThan(1);
       assertThat(family.relatives())
+          .hasSize(25)
           .allMatch(
               each -> svg.contains(">" + each.displayName() + "<") || omitted.contains(each.id()));
       for (String one : drawn) {

@@ -33,7 +33,7 @@ class SmallNumbersTest {
 
   @Test
   void a_small_total_has_no_breakdown() {
-    assertThat(PROTECTED.breakdown(List.of(0L, 3L, 0L))).allMatch(Count::withheld);
+    assertThat(PROTECTED.breakdown(List.of(0L, 3L, 0L))).hasSize(3).allMatch(Count::withheld);
   }
 
   @Test

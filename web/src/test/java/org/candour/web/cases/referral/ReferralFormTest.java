@@ -22,10 +22,12 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The form of a referral")
 class ReferralFormTest {
   @ParameterizedTest
@@ -156,6 +158,7 @@ class ReferralFormTest {
     assertThat(
             Stream.concat(page.details().questions().stream(), page.questions().stream())
                 .map(Question::label))
+        .isNotEmpty()
         .doesNotHaveDuplicates();
   }
 

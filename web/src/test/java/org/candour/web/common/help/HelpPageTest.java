@@ -51,6 +51,13 @@ class HelpPageTest {
     assertThat(targets(topic)).allMatch(url -> isServed(url, topic));
   }
 
+  /** A single topic may have neither, so the tests of each topic cannot require them. */
+  @Test
+  void the_topics_have_links_and_anchors_to_check() {
+    assertThat(targets("index")).isNotEmpty();
+    assertThat(parse(HelpPage.of("tasks").orElseThrow()).select("[id]")).isNotEmpty();
+  }
+
   private static boolean isServed(String url, String linkingTopic) {
     if (url.startsWith("/static/")) {
       return HelpPage.class.getResource(url) != null;

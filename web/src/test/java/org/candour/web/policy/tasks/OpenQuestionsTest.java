@@ -155,6 +155,7 @@ class OpenQuestionsTest {
 
     assertThat(OpenQuestions.of(PlainPolicy.of(draft.framework().orElseThrow()), Set.of()).notSet())
         .isEqualTo(OpenQuestions.of(POLICY, Set.of()).notSet())
+        .isNotEmpty()
         .noneMatch(question -> question.about().endsWith("Deadline"));
   }
 }
