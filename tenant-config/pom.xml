@@ -16,6 +16,9 @@
   <properties>
     <!-- longest test classes first, so that the forks finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <!-- deploy/test whole runs this module's tests in parts of their own -->
+    <config.tests.skip>false</config.tests.skip>
+    <skipTests>${config.tests.skip}</skipTests>
   </properties>
 
   <dependencies>

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs alongside a running service, connecting to its database through the local socket. */
+@Tag("http")
 @DisplayName("The embedded database is backed up each day")
 @Tag("long")
 class DailyBackupJobIT {

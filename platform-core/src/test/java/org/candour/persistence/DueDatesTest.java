@@ -16,10 +16,12 @@ import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 @OnDatabase
 @DisplayName("The deadline projection")
 class DueDatesTest {

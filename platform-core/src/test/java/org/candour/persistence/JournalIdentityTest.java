@@ -15,10 +15,12 @@ import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @OnDatabase
 @DisplayName("A stored journal")
 class JournalIdentityTest {

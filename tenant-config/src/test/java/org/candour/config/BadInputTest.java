@@ -15,10 +15,12 @@ import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 @DisplayName("Any bad input quickly yields a list of validation errors")
 class BadInputTest {
   private static final com.sun.management.ThreadMXBean THREADS =

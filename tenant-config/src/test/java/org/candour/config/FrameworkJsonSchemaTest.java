@@ -35,6 +35,7 @@ import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * added to either one fails here until it is added to the other. If no test document makes the
  * reader look for a key, add it to {@code every-key.yaml}.
  */
+@Tag("sampled")
 @DisplayName("The published schema agrees with the reader")
 class FrameworkJsonSchemaTest {
   private static final int MORE = Integer.getInteger("candour.bent", 1);

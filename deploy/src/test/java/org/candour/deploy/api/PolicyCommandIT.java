@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands as a user would, with the packaged distribution and a running service. */
+@Tag("http")
 @Tag("long")
 @DisplayName("A policy that is kept in files")
 @ExtendWith(SharedService.class)

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs on the embedded database, with data that the service itself wrote. */
+@Tag("sampled")
 @DisplayName("The audit trail that the service writes")
 @Tag("database")
 class AuditTrailTest {

@@ -6,8 +6,10 @@ import com.microsoft.playwright.Page;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** The base class of tests that check pages at two widths and report every fault together. */
+@Tag("sweep")
 abstract class AbstractPageSweep extends BrowserTest {
   final SoftAssertions softly = new SoftAssertions();
   Page page;

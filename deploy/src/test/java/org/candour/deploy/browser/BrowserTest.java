@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The base class of browser tests. It opens pages of the running service in a browser that is not
  * signed in. Each test has its own cookies, but all share one service and its data.
  */
+@Tag("browser")
 @ExtendWith(BrowserExtension.class)
 public abstract class BrowserTest {
   private static final double PATIENCE = 60_000;

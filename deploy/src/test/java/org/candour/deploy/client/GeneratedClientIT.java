@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("http")
 @DisplayName("An API client generated from the OpenAPI specification")
 @ExtendWith(SharedService.class)
 @Tag("long")

@@ -8,8 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.deploy.browser.BrowserTest;
 import org.candour.deploy.launch.TestClock;
+import org.junit.jupiter.api.Tag;
 
 /** The base class of HTTP-level tests, which call the shared running service without a browser. */
+@Tag("http")
 abstract class AbstractHttpTestCase extends BrowserTest {
   static final String MK = "/partnerships/mk-together";
 

@@ -19,8 +19,10 @@ import org.candour.api.ApiApplication;
 import org.candour.deploy.launch.TestScope;
 import org.candour.web.WebApplication;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sampled")
 @DisplayName("Hostile input")
 class AttacksIT extends AbstractHttpTestCase {
   private static final DiscoveredRoutes PAGES = DiscoveredRoutes.of(new WebApplication(), "");

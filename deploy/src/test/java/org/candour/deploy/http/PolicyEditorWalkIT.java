@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The properties {@code candour.editor.steps} and {@code candour.editor.seed} choose a longer or
  * different walk.
  */
+@Tag("sampled")
 class PolicyEditorWalkIT extends AbstractHttpTestCase {
   private static final int STEPS =
       Integer.getInteger("candour.editor.steps", TestScope.WHOLE ? 30 : 10);

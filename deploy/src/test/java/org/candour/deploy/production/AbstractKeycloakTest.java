@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Drives Keycloak's pages in phone-sized browsers. */
+@Tag("keycloak")
 @ExtendWith(KeycloakBackedService.Resolver.class)
 abstract class AbstractKeycloakTest {
   static final String PASSWORD = "an invented pass phrase";

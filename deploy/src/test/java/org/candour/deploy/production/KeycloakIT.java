@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+@Tag("keycloak")
 @Tag("long")
 @DisplayName("With a real Keycloak as the sign-in")
 @ExtendWith(KeycloakBackedService.Resolver.class)

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Plays cases in every bundled policy. {@code deploy/docs/tests.md} describes the properties. */
+@Tag("simulation")
+@Tag("sampled")
 @Tag("database")
 @DisplayName("Simulated people who follow their task lists finish every review")
 class SimulationTest {
@@ -68,6 +70,7 @@ class SimulationTest {
 
   @TestFactory
   @Tag("long")
+  @Tag("two-years")
   Stream<DynamicTest> and_the_figures_agree_for_two_years() {
     return inEachPolicy(
         (policy, seed) ->

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * The base class of end-to-end user stories. Each story is written once and run twice: without and
  * with JavaScript.
  */
+@Tag("story")
 @Tag("long")
 abstract class AbstractUserStory extends BrowserTest {
   private final StoryEffortCounter jobs = new StoryEffortCounter();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class AttachedPdfTest {
   /** Allows for scaling. A line of text that appears or disappears differs by more. */
   private static final double TOLERANCE = 14;

@@ -24,6 +24,7 @@ import org.candour.document.text.TextExtractor;
 import org.candour.document.worker.FileContent;
 import org.candour.document.worker.UnreadableFileException;
 import org.candour.document.worker.WorkerPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each reader must answer or refuse a damaged file by itself, without reaching a worker's limits.
  */
+@Tag("sampled")
 class ReaderFuzzTest {
   private static final int ROUNDS =
       Integer.getInteger("candour.fuzz.rounds", Boolean.getBoolean("candour.test.whole") ? 40 : 4);

@@ -15,10 +15,12 @@ import org.candour.domain.framework.Constitution;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class BuilderFormTest {
   private static final String ASKS = "reviews.rapid-review.referral.asks";
   private static final String MANAGER = "who: business-manager";

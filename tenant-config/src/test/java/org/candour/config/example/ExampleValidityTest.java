@@ -20,10 +20,12 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepDeadline;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the intervals for which assessments are cached. The short suite takes a fixed sample. */
+@Tag("sampled")
 @DisplayName("A bundled example's case is the same at both ends of a validity interval")
 class ExampleValidityTest {
   private static final int SAMPLE_EVERY = Boolean.getBoolean("candour.test.whole") ? 1 : 25;

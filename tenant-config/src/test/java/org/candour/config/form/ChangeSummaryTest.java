@@ -17,8 +17,10 @@ import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.domain.rule.Rule;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sampled")
 @DisplayName("A change")
 class ChangeSummaryTest {
   /** A rule of a bundled framework, with the differences that result from rewording it. */

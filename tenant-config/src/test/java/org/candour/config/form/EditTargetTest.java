@@ -16,8 +16,10 @@ import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.tree.PolicyPath;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sampled")
 class EditTargetTest {
 
   /** Every sentence links to a form, so that no user has to edit YAML. */

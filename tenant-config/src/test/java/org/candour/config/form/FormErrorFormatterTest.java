@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sampled")
 @DisplayName("Validation messages for a user who never sees the YAML")
 class FormErrorFormatterTest {
   private static final Pattern CODE =

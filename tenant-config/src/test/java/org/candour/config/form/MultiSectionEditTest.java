@@ -20,8 +20,10 @@ import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyChanges.Changed;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.tenancy.PartnershipId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sampled")
 class MultiSectionEditTest {
   private static final EditablePolicy FENMOOR = EditablePolicyFixtures.of("fenmoor");
 

@@ -17,8 +17,10 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.tree.PolicyPath;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sampled")
 class PolicySectionFormTest {
   private static final EditablePolicy FENMOOR = EditablePolicyFixtures.of("fenmoor");
 

@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.config.form.FormField.Kind;
 import org.candour.config.tree.PolicyNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Verifies the published schema's {@code x-names} and {@code title} against the contents of the
  * frameworks.
  */
+@Tag("sampled")
 class ReferenceOptionsTest {
   /** Keys without a form field: the service sets them, or they belong to examples. */
   private static final Set<String> TEXT_ONLY =

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Uses a fifth framework, with rules that none of the four bundled ones has. It must load as data
  * alone, and its examples must catch mutations as theirs do.
  */
+@Tag("sampled")
 @DisplayName("A fictional framework whose rules differ in kind from all the others")
 class FictionalFrameworkTest {
   private static final PartnershipId ID = BundledFrameworks.example();

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.Sample;
@@ -20,10 +21,13 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mutates a framework in one place and compares it with the original, sentence by sentence. */
+@Tag("sampled")
+@Tag("mutations")
 @DisplayName("Every change to a framework shows in the comparison of versions")
 class MutationsAppearInComparisonTest {
   private static final int SAMPLE = Sample.size(8, Integer.MAX_VALUE);
@@ -44,24 +48,26 @@ class MutationsAppearInComparisonTest {
     String text = PolicyMarkdownRenderer.of(was);
     List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
     Collections.shuffle(bends, new Random(SEED));
-    int changed = 0;
-    List<String> errors = new ArrayList<>();
-    for (Mutation bend : bends.subList(0, Math.min(SAMPLE, bends.size()))) {
-      Optional<PlainPolicy> is = MutantParser.read(bend.root()).map(PlainPolicy::of);
-      if (is.isEmpty()) {
-        continue;
-      }
-      List<PolicyChanges.Changed> all = PolicyChanges.between(was, is.get()).all();
-      if (!all.isEmpty()) {
-        changed++;
-      } else if (!PolicyMarkdownRenderer.of(is.get()).equals(text)) {
-        errors.add(bend.describe() + ": nothing is told");
-      }
-      all.stream()
-          .filter(otherChanged -> otherChanged.was().equals(otherChanged.is()))
-          .forEach(otherChanged -> errors.add(bend.describe() + ": " + otherChanged));
-    }
-    assertTrue(changed > 0, "none could be tried");
+    AtomicInteger changed = new AtomicInteger();
+    List<String> errors = Collections.synchronizedList(new ArrayList<>());
+    bends.subList(0, Math.min(SAMPLE, bends.size())).parallelStream()
+        .forEach(
+            bend -> {
+              Optional<PlainPolicy> is = MutantParser.read(bend.root()).map(PlainPolicy::of);
+              if (is.isEmpty()) {
+                return;
+              }
+              List<PolicyChanges.Changed> all = PolicyChanges.between(was, is.get()).all();
+              if (!all.isEmpty()) {
+                changed.incrementAndGet();
+              } else if (!PolicyMarkdownRenderer.of(is.get()).equals(text)) {
+                errors.add(bend.describe() + ": nothing is told");
+              }
+              all.stream()
+                  .filter(sentence -> sentence.was().equals(sentence.is()))
+                  .forEach(sentence -> errors.add(bend.describe() + ": " + sentence));
+            });
+    assertTrue(changed.get() > 0, "none could be tried");
     assertEquals(List.of(), errors);
   }
 

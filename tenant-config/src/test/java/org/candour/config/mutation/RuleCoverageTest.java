@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * every position, prints coverage by topic and kind, and lists the gaps. Setting {@code
  * -Dcandour.proof.of=} to a partnership's code limits the run to that partnership.
  */
+@Tag("sampled")
 @DisplayName("Coverage of the bundled frameworks' examples")
 class RuleCoverageTest {
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));

@@ -36,10 +36,12 @@ import org.candour.web.cases.history.HistoryPageFixture;
 import org.candour.web.common.Link;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The pages of a case")
 class CasePageFactoryTest {
   @Test

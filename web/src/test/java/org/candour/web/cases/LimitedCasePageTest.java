@@ -24,10 +24,12 @@ import org.candour.web.cases.overview.LimitedCasePage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("An agency's request page")
 class LimitedCasePageTest {
   private static final BusinessUnitContact MANAGER =

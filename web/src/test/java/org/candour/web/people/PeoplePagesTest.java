@@ -55,10 +55,12 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The pages about people")
 class PeoplePagesTest {
   private static final PersonId ANN = new PersonId("ann/1 <b>");

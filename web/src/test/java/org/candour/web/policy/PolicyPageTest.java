@@ -30,11 +30,13 @@ import org.candour.web.common.RuleLink;
 import org.candour.web.policy.PolicyListPage.Item;
 import org.candour.web.policy.PolicyPage.WarningView;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 @DisplayName("The policy pages")
 class PolicyPageTest {
   private static final String URL = "/p/any/policy";

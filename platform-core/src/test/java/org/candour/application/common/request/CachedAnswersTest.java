@@ -30,9 +30,11 @@ import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @OnDatabase
 @DisplayName("Cached and fresh answers agree")
 class CachedAnswersTest {

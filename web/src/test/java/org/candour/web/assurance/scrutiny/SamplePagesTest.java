@@ -33,11 +33,13 @@ import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The pages of samples for audits")
 class SamplePagesTest {
   private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);

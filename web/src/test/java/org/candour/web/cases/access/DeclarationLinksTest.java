@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.web.CasePageFixture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class DeclarationLinksTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")

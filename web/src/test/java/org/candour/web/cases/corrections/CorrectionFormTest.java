@@ -30,10 +30,12 @@ import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FieldError;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The form that corrects an entry")
 class CorrectionFormTest {
 

@@ -14,9 +14,11 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The pages that close a case as opened by mistake")
 class OpenedByMistakePagesTest {
 

@@ -16,10 +16,12 @@ import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class FamilyPagesTest {
   private static final Value NOT_KNOWN = new Value.NotKnown();
 

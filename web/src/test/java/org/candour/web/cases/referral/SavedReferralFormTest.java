@@ -19,9 +19,11 @@ import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormRefillFixture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("A referral submitted after the session expired")
 class SavedReferralFormTest {
   private static final Pattern FIELD =

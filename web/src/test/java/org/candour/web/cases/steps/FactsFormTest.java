@@ -19,10 +19,12 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.savedforms.FormRefillFixture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The form for what is known of a case")
 class FactsFormTest {
   private static final Pattern HIDDEN =

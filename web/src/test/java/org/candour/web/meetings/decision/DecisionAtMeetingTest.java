@@ -39,10 +39,12 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.meetings.sitting.MeetingPages;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class DecisionAtMeetingTest {
   /** Its decision still asks the questions that are filled in from the record. */
   private static final Framework VERSION_4 =

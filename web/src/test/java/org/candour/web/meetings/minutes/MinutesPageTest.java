@@ -10,9 +10,11 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 class MinutesPageTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

@@ -39,10 +39,12 @@ import org.candour.web.policy.parts.PolicyFormAdapter;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class PathwayPagesTest {
   private static final LocalDate MONDAY = LocalDate.of(2026, 6, 1);
 

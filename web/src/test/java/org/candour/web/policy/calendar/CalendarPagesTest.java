@@ -38,10 +38,12 @@ import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 @DisplayName("The pages of closed days")
 class CalendarPagesTest {
   private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);

@@ -6,10 +6,12 @@ import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.prose.PolicyClause;
 import org.candour.web.Sample;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sampled")
 class SectionEditRequestTest {
   /**
    * A form submitted after the session expired is saved with only its URL, so that URL must lead to
