@@ -30,6 +30,7 @@ final class BusyPartnership implements AutoCloseable {
   private static final Duration BETWEEN_IMPORTS = Duration.ofSeconds(10);
 
   private final DemoSignInClient door;
+  private final JobWatcher jobs;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final DoubleAccumulator packWait = new DoubleAccumulator(Math::max, 0);
   private final List<Double> packSeconds = new CopyOnWriteArrayList<>();
@@ -37,7 +38,8 @@ final class BusyPartnership implements AutoCloseable {
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private Optional<SimulatedAgencyUser> nextPack = Optional.empty();
 
-  BusyPartnership(DemoSignInClient door) {
+  BusyPartnership(DemoSignInClient door, JobWatcher jobs) {
+    this.jobs = jobs;
     this.door = door;
   }
 
@@ -86,7 +88,7 @@ final class BusyPartnership implements AutoCloseable {
     String pack = manager.send(agency.answer().replaceFirst("/steps/.*", "/packs"), Map.of());
     boolean waiting = true;
     while (waiting) {
-      waiting = manager.page(pack).contains("waiting to start");
+      waiting = manager.page(pack).contains("waiting to start") && !jobs.isBuildingPack();
       packWait.accumulate((System.nanoTime() - begin) / 1e9);
       Thread.sleep(500);
     }
@@ -121,7 +123,7 @@ final class BusyPartnership implements AutoCloseable {
     TimeUnit.NANOSECONDS.sleep(begin + BETWEEN_IMPORTS.toNanos() - System.nanoTime());
   }
 
-  /** Returns the most seconds that a pack has taken to show progress, or is still taking. */
+  /** Returns the most seconds that a pack has waited for a worker, or is still waiting. */
   double longestPackWait() {
     return packWait.get();
   }

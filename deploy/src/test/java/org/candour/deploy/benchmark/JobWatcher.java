@@ -99,6 +99,12 @@ record JobWatcher(HostedService service) {
         .byLabel("candour_job_longest_wait_seconds");
   }
 
+  /** Whether a worker has begun the busy partnership's pack, which may not show progress yet. */
+  boolean isBuildingPack() {
+    String lease = "packs " + SmallHeapService.PARTNERSHIP;
+    return count("lease where name = '" + lease + "' and held_until > utc_timestamp(6)") > 0;
+  }
+
   /** Books a meeting, and returns how long it takes until an invitation to it has been sent. */
   Duration timeAnEmail() throws Exception {
     Instant booked = service.now();

@@ -35,7 +35,7 @@ final class LoadedNode implements AutoCloseable {
   private LoadedNode(HostedService service) {
     this.service = service;
     this.processors = new ProcessorClock(service.running().service().process());
-    this.busy = new BusyPartnership(service.running().door());
+    this.busy = new BusyPartnership(service.running().door(), new JobWatcher(service));
   }
 
   /** After a short warm-up the signing interval is shorter too, so that signing is measured. */
