@@ -144,8 +144,10 @@ record HostedService(
     Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb");
     try (DataDirectory home = DataDirectory.acquire(folder);
         EmbeddedDatabase database = EmbeddedDatabase.start(programs, home)) {
-      System.out.print(
-          new DatabaseClient(folder).query("use candour; " + String.join("; ", statements)));
+      new DatabaseClient(folder)
+          .query("use candour; " + String.join("; ", statements))
+          .lines()
+          .forEach(System.out::println);
     }
   }
 

@@ -117,9 +117,12 @@ record JobWatcher(HostedService service) {
             .expectStatus(201)
             .header("Location")
             .replaceAll(".*/", "");
-    String sent =
-        "outbox where partnership = '%s' and subject = '%s' and state = 'sent'"
+    String invitations =
+        "partnership = '%s' and kind = 'meeting' and about = 'lcrp/%s'"
             .formatted(SmallHeapService.PARTNERSHIP, meeting);
+    // an invitation is normally held for two minutes, in case the meeting is corrected
+    service.query("update outbox set next_at = put_at where " + invitations);
+    String sent = "outbox where state = 'sent' and " + invitations;
     await("an email is sent", LONGEST_WAIT, () -> count(sent) > 0);
     return Duration.between(booked, service.now());
   }

@@ -52,6 +52,8 @@ final class LoadedNode implements AutoCloseable {
     // as a production database would be sized; the embedded one is sized for the demo
     assertThat(service.query("set global innodb_buffer_pool_size = 2147483648")).isEmpty();
     signIn(userCount, partnerships);
+    // as a load balancer would, so that the first health check is not made in overload
+    service.running().manager().page("/health/ready");
     busy.prepareFirstPack();
     jobs().awaitFirstSigning(ready);
   }
