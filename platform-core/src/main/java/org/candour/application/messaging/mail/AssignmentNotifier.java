@@ -1,6 +1,7 @@
 package org.candour.application.messaging.mail;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +63,7 @@ public record AssignmentNotifier(
     List<Task> continuing = byNovelty.getOrDefault(false, List.of());
     String place = Long.toString(entries.get(entries.size() - 1).sequence());
     TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
-    byNovelty
-        .getOrDefault(true, List.of())
-        .forEach(task -> enqueueTask(task, recipients, MailKind.YOURS, place));
+    enqueueTasks(byNovelty.getOrDefault(true, List.of()), recipients, MailKind.YOURS, place);
     FamilyContactNotifier.enqueue(context, caseId, entries);
     AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
@@ -120,16 +119,25 @@ public record AssignmentNotifier(
 
   private void reminded(
       AgenciesAsked asked, List<Task> tasks, TaskRecipients recipients, long sequence) {
-    tasks.stream()
-        .filter(task -> task.review().equals(asked.review()) && task.step().equals(asked.step()))
-        .filter(task -> task.owner().agency().filter(asked.agencies()::contains).isPresent())
-        .forEach(task -> enqueueTask(task, recipients, MailKind.REMINDED, Long.toString(sequence)));
+    List<Task> chased =
+        tasks.stream()
+            .filter(
+                task -> task.review().equals(asked.review()) && task.step().equals(asked.step()))
+            .filter(task -> task.owner().agency().filter(asked.agencies()::contains).isPresent())
+            .toList();
+    enqueueTasks(chased, recipients, MailKind.REMINDED, Long.toString(sequence));
   }
 
-  private void enqueueTask(Task task, TaskRecipients recipients, MailKind kind, String occurrence) {
-    mailEnqueuer().enqueue(recipients.of(task), kind, caseId, task.code(), occurrence);
-    new TeamMailboxNotifier(mailEnqueuer())
-        .enqueue(task, kind, caseId, occurrence, context.person());
+  /** One entry can open many tasks, so their notifications share a statement. */
+  private void enqueueTasks(
+      List<Task> tasks, TaskRecipients recipients, MailKind kind, String occurrence) {
+    MailEnqueuer mail = mailEnqueuer();
+    List<OutboxRow> rows = new ArrayList<>();
+    for (Task task : tasks) {
+      rows.addAll(mail.rows(recipients.of(task), kind, caseId, task.code(), occurrence));
+      new TeamMailboxNotifier(mail).enqueue(task, kind, caseId, occurrence, context.person());
+    }
+    mail.put(rows);
   }
 
   private MailEnqueuer mailEnqueuer() {
