@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.candour.application.common.store.ReminderRepository.Deadline;
+import org.candour.application.common.store.reminders.ReminderRepository.Deadline;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReminderSchedule;

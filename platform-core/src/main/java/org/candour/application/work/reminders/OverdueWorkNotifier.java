@@ -3,7 +3,7 @@ package org.candour.application.work.reminders;
 import java.util.Comparator;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.application.common.store.ReminderRepository.Deadline;
+import org.candour.application.common.store.reminders.ReminderRepository.Deadline;
 import org.candour.application.messaging.mail.MailBatch;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;

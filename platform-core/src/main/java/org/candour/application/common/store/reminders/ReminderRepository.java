@@ -1,4 +1,4 @@
-package org.candour.application.common.store;
+package org.candour.application.common.store.reminders;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -6,6 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.progress.OpenTaskItem;
