@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
@@ -33,14 +34,26 @@ class UpgradeIT {
   UpgradeIT() throws StartupException {}
 
   @Test
-  void is_backed_up_before_migration_and_restores_unchanged_elsewhere() throws Exception {
+  void of_the_first_release_is_backed_up_before_migration_and_restores_elsewhere()
+      throws Exception {
+    upgradeAndRollBack(Release.DECEMBER_18);
+  }
+
+  @Test
+  void of_the_previous_release_is_backed_up_before_migration_and_restores_elsewhere()
+      throws Exception {
+    Release.PREVIOUS.copyKey("files.key", home.resolve("keys"));
+    upgradeAndRollBack(Release.PREVIOUS);
+  }
+
+  private void upgradeAndRollBack(Release release) throws Exception {
     Map<String, String> before;
     try (DataDirectory taken = DataDirectory.acquire(home);
         TestDatabase database = TestDatabase.onOwnServer(taken)) {
-      database.load(Release.DECEMBER_18.dump());
+      database.load(release.dump());
       before = database.checksums();
     }
-    InstallationFixture.copy(Release.DECEMBER_18.heads(), home.resolve("heads"));
+    InstallationFixture.copy(release.heads(), home.resolve("heads"));
 
     Path backups = home.resolve("backups");
     Files.writeString(backups, "a file where the folder would be");
@@ -52,8 +65,10 @@ class UpgradeIT {
     start();
     start();
     Path saved = UpgradeTest.onlyBackup(backups);
-    assertTrue(Files.readString(saved.resolve("backup.json")).contains("\"schema\":9"));
-    assertThat(checksums(home)).hasSizeGreaterThan(before.size());
+    assertThat(saved.resolve("backup.json"))
+        .content()
+        .contains("\"schema\":" + release.schema() + ",");
+    assertThat(checksums(home)).as("migrated").isNotEqualTo(before);
 
     Path other = folder.resolve("other");
     CommandRun.of(
@@ -64,7 +79,10 @@ class UpgradeIT {
             home.resolve("keys").toString(),
             "as-it-was")
         .expect(0);
-    assertEquals(before, checksums(other));
+    Map<String, String> rolledBack = checksums(other);
+    // A restore records itself, in a schema that has this table.
+    List.of(before, rolledBack).forEach(tables -> tables.remove("restored"));
+    assertThat(rolledBack).containsExactlyInAnyOrderEntriesOf(before);
   }
 
   private void start() throws StartupException {

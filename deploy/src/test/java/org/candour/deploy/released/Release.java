@@ -13,20 +13,22 @@ import org.candour.deploy.database.TestDatabase;
 
 /** A release whose stored data every later release must open. Never change its files. */
 public enum Release {
-  DECEMBER_18("2026-12-18", "2026-12-18"),
-  DECEMBER_26("2026-12-26", "2026-12-25"),
-  DECEMBER_29("2026-12-29", "2026-12-26"),
-  DECEMBER_31("2026-12-31", "2026-12-30");
+  DECEMBER_18("2026-12-18", "2026-12-18", 9),
+  DECEMBER_26("2026-12-26", "2026-12-25", 42),
+  DECEMBER_29("2026-12-29", "2026-12-26", 72),
+  DECEMBER_31("2026-12-31", "2026-12-30", 89);
 
   /** The newest release, 1.0.0. */
   public static final Release PREVIOUS = DECEMBER_31;
 
   private final String day;
   private final String apiVersion;
+  private final int schema;
 
-  Release(String day, String apiVersion) {
+  Release(String day, String apiVersion, int schema) {
     this.day = day;
     this.apiVersion = apiVersion;
+    this.schema = schema;
   }
 
   /** The releases that left files, a backup, an export and an {@code expected.json}. */
@@ -53,6 +55,10 @@ public enum Release {
 
   String apiVersion() {
     return apiVersion;
+  }
+
+  public int schema() {
+    return schema;
   }
 
   Instant endOfDay() {

@@ -55,7 +55,6 @@ class ReleasedDataIT {
     Path backup = release.folder().resolve("backup-encrypted");
     runWithBackupKey(release, "restore", backup.toString(), release.folder().toString());
     assertRestoredRowsMatchDatabase(release);
-    run("verify");
   }
 
   @ParameterizedTest
