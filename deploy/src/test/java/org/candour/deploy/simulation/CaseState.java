@@ -37,6 +37,12 @@ record CaseState(String reference, CaseFile file, Assessment assessment, List<Ta
         .orElseThrow();
   }
 
+  /** Returns the case with an assessment that no cache has held. */
+  CaseState reassessed(Instant now) {
+    Assessment fresh = Engine.assess(file, now, now);
+    return new CaseState(reference, file, fresh, new CaseTasks(file, fresh).all());
+  }
+
   Instant now() {
     return assessment.about();
   }

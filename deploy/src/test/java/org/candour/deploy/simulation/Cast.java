@@ -157,6 +157,16 @@ final class Cast {
   /** Ends a person's appointments, and appoints a successor on the next day. */
   PersonId replace(PersonId leaver) {
     Role role = roles.remove(leaver);
+    endAppointments(leaver);
+    services.clock().advance(Duration.ofDays(1));
+    PersonId successor = fill(new Opening("successor", List.of(role.agency()), role.holding()));
+    // As the hourly maintenance job does.
+    services.casework().partnerships().refreshTasks(framework.partnership());
+    return successor;
+  }
+
+  /** Makes today the last day of a person's appointments. */
+  void endAppointments(PersonId leaver) {
     services
         .casework()
         .people()
@@ -174,11 +184,6 @@ final class Cast {
                         Optional.of(services.clock().today()),
                         AppointmentEvent.AppointmentEnded.Because.LEFT,
                         Optional.empty())));
-    services.clock().advance(Duration.ofDays(1));
-    PersonId successor = fill(new Opening("successor", List.of(role.agency()), role.holding()));
-    // As the hourly maintenance job does.
-    services.casework().partnerships().refreshTasks(framework.partnership());
-    return successor;
   }
 
   private void execute(PeopleCommand command) {

@@ -14,6 +14,7 @@ final class SimulatedClock implements InstantSource {
   private static final LocalTime CLOSES = LocalTime.of(17, 0);
 
   private Instant now;
+  private boolean standing;
 
   SimulatedClock(LocalDate start) {
     now = at(start, OPENS);
@@ -25,7 +26,7 @@ final class SimulatedClock implements InstantSource {
 
   @Override
   public synchronized Instant instant() {
-    now = now.plusMillis(1);
+    now = standing ? now : now.plusMillis(1);
     return now;
   }
 
@@ -43,6 +44,17 @@ final class SimulatedClock implements InstantSource {
     LocalDate day = LondonTime.dayOf(target);
     Instant opening = at(weekday(target.isAfter(at(day, CLOSES)) ? day.plusDays(1) : day), OPENS);
     now = opening.isAfter(target) ? opening : target;
+  }
+
+  /** Moves on to an instant at any hour, and does some work without gaining any time. */
+  synchronized void standStillAt(Instant moment, Runnable work) {
+    now = moment.isAfter(now) ? moment : now;
+    standing = true;
+    try {
+      work.run();
+    } finally {
+      standing = false;
+    }
   }
 
   /** Returns the first weekday on or after a day. */

@@ -157,24 +157,35 @@ final class Simulation {
 
   private void playUntil(Instant end, Consumer<LiveCase> afterAct) {
     while (!live.isEmpty() && world.clock().instant().isBefore(end)) {
-      Instant now = world.clock().instant();
-      List<LiveCase> busy = live.stream().filter(each -> !each.idleUntil.isAfter(now)).toList();
-      if (busy.isEmpty()) {
-        world
-            .clock()
-            .advanceTo(
-                live.stream()
-                    .map(each -> each.idleUntil)
-                    .filter(end::isAfter)
-                    .min(Comparator.naturalOrder())
-                    .orElse(end));
-      } else {
-        world.clock().advance(Duration.ofMinutes(world.dice().between(5, 90)));
-        LiveCase played = world.dice().pick(busy);
-        playOrAbandon(played);
-        afterAct.accept(played);
-        world.services().recalculateDeadlines(world.framework().partnership());
-      }
+      playOneAct(end, afterAct);
+    }
+  }
+
+  /** Plays one act, or waits until one is possible. Does nothing once every case is over. */
+  void playOneAct() {
+    if (!live.isEmpty()) {
+      playOneAct(Instant.MAX, played -> {});
+    }
+  }
+
+  private void playOneAct(Instant end, Consumer<LiveCase> afterAct) {
+    Instant now = world.clock().instant();
+    List<LiveCase> busy = live.stream().filter(each -> !each.idleUntil.isAfter(now)).toList();
+    if (busy.isEmpty()) {
+      world
+          .clock()
+          .advanceTo(
+              live.stream()
+                  .map(each -> each.idleUntil)
+                  .filter(end::isAfter)
+                  .min(Comparator.naturalOrder())
+                  .orElse(end));
+    } else {
+      world.clock().advance(Duration.ofMinutes(world.dice().between(5, 90)));
+      LiveCase played = world.dice().pick(busy);
+      playOrAbandon(played);
+      afterAct.accept(played);
+      world.services().recalculateDeadlines(world.framework().partnership());
     }
   }
 

@@ -19,12 +19,16 @@ record World(Services services, Framework framework, Cast cast, Dice dice, Tally
 
   static World open(InstallationFixture installation, Policy policy, long seed) {
     Services services = Policy.services(installation);
-    Framework framework = policy.open(services);
+    return of(services, policy.open(services), seed);
+  }
+
+  /** Fills a partnership that has just been opened. */
+  static World of(Services services, Framework framework, long seed) {
     return new World(
         services,
         framework,
         new Cast(services, framework),
-        new Dice(new Random(seed * 1_000_003 + policy.id().hashCode())),
+        new Dice(new Random(seed * 1_000_003 + framework.partnership().value().hashCode())),
         new Tally(services.clock()));
   }
 

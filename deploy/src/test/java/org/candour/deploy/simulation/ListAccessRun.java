@@ -1,0 +1,203 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.application.common.request.Caller;
+import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.deploy.simulation.ListComparison.Aspect;
+import org.candour.deploy.simulation.ListComparison.Difference;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+
+/** Plays one disturbed history, and compares everyone's lists with the journals at each step. */
+final class ListAccessRun {
+  private static final int CASES = 2;
+  private static final int MOST_ROUNDS = 200;
+  private static final int WRITES_PER_PREVIOUS_RELEASE_WRITE = 3;
+
+  /** Each comparison tries the next of these. */
+  private static final List<ProgressFilter> FILTERS =
+      List.of(
+          ProgressFilter.OPEN,
+          ProgressFilter.OVERDUE,
+          ProgressFilter.WAITING,
+          ProgressFilter.CLOSED);
+
+  /** A state in which the lists were compared. */
+  enum Seen {
+    DECLARATION_OUTSTANDING,
+    STEP_HIDDEN,
+    ACTION_HIDDEN_BY_BLIND_STEP,
+    ACTION_WITHOUT_CASE_ACCESS,
+    LIMITED_READER,
+    PERSON_WITHOUT_ROLE,
+    PREVIOUS_RELEASE_WRITE
+  }
+
+  final Set<Seen> seen = EnumSet.noneOf(Seen.class);
+  final Set<Aspect> served = EnumSet.noneOf(Aspect.class);
+  final List<String> log = new ArrayList<>();
+
+  private final World world;
+  private final Simulation simulation;
+  private final PreviousReleaseNode previousRelease;
+  private final Disturbances disturbances;
+  private final Predicate<Difference> isKnown;
+  private final List<String> references = new ArrayList<>();
+
+  /** Includes those who have left. */
+  private final Set<PersonId> people = new LinkedHashSet<>();
+
+  private int comparisons;
+
+  ListAccessRun(World world, PreviousReleaseNode previousRelease, Predicate<Difference> isKnown) {
+    this.world = world;
+    this.previousRelease = previousRelease;
+    this.isKnown = isKnown;
+    simulation = new Simulation(world, Observer.NONE);
+    disturbances = new Disturbances(world, previousRelease, this);
+  }
+
+  /** Alternates acts with these disturbances, in a random order, until each has happened. */
+  void play(List<ReviewType> types, List<Disturbances.Kind> wanted, int leastActs) {
+    for (int number = 0; number < CASES; number++) {
+      references.add(simulation.refer(types.get(number % types.size()), Plot.Depth.DEEP));
+      compare("Referred " + references.get(number));
+      // their subjects share a name, so two from one day would be refused as duplicates
+      world.clock().advance(Duration.ofDays(1));
+    }
+    // the first case starts with everyone declared, so that its blind steps have something to hide
+    CaseState first = CaseState.read(world, references.get(0));
+    sights(first).stream()
+        .filter(JournalSight::mustDeclare)
+        .forEach(sight -> world.openCase(sight.caller.user(), first.reference()));
+    disturbances.strike(Disturbances.Kind.ACTIONS_AGREED, first);
+    List<Disturbances.Kind> left = world.dice().shuffled(wanted);
+    for (int round = 0; round < leastActs || (!left.isEmpty() && round < MOST_ROUNDS); round++) {
+      left.stream().filter(this::strike).findFirst().ifPresent(left::remove);
+      act();
+    }
+    assertThat(left).as("disturbances that never happened").isEmpty();
+    world.clock().advance(Duration.ofDays(366));
+    compare("A year passes");
+    disturbances.erasePerson();
+    write("The whole case is erased", () -> new Amendments(world, references.get(0)).erase());
+  }
+
+  private boolean strike(Disturbances.Kind kind) {
+    for (String reference : world.dice().shuffled(references)) {
+      try {
+        if (disturbances.strike(kind, CaseState.read(world, reference))) {
+          return true;
+        }
+      } catch (Attempts.Refusal refusal) {
+        log.add(kind + " was refused: " + refusal.getMessage());
+      }
+    }
+    return false;
+  }
+
+  /** A disturbance can strand a case for a while, which is not the concern here. */
+  private void act() {
+    int before = simulation.log().size();
+    int faults = simulation.faults().size();
+    write(
+        "An act",
+        () -> {
+          simulation.playOneAct();
+          log.addAll(simulation.log().subList(before, simulation.log().size()));
+        });
+    if (simulation.faults().size() > faults) {
+      references.forEach(simulation::drop);
+      references.forEach(simulation::resume);
+    }
+  }
+
+  /** Makes a write, now and then on a node of the previous release, and compares the lists. */
+  void write(String what, Runnable write) {
+    if (world.dice().oneIn(WRITES_PER_PREVIOUS_RELEASE_WRITE)) {
+      previousRelease.write(write);
+      seen.add(Seen.PREVIOUS_RELEASE_WRITE);
+      compare(what + ", on the previous release");
+    } else {
+      write.run();
+      compare(what);
+    }
+  }
+
+  /** Returns everyone's sight of a case, leaving out those who have no role. */
+  List<JournalSight> sights(CaseState state) {
+    return people.stream()
+        .flatMap(person -> callerOf(person).stream())
+        .map(caller -> new JournalSight(state, caller))
+        .toList();
+  }
+
+  private Optional<Caller> callerOf(PersonId person) {
+    return world.services().queries().resolveCaller(world.cast().user(person));
+  }
+
+  void compare(String after) {
+    compareAt(world.clock().instant(), after);
+  }
+
+  void compareAt(Instant instant, String after) {
+    log.add(instant + " " + after);
+    people.addAll(world.cast().everyone());
+    world.clock().standStillAt(instant, this::compareEveryone);
+  }
+
+  private void compareEveryone() {
+    List<CaseState> states =
+        references.stream()
+            .map(reference -> CaseState.read(world, reference).reassessed(world.clock().instant()))
+            .toList();
+    ProgressFilter filter = FILTERS.get(comparisons++ % FILTERS.size());
+    // in a random order, because one person's request may repair a projection for the next
+    for (PersonId person : world.dice().shuffled(people)) {
+      List<JournalSight> sights =
+          callerOf(person).stream()
+              .flatMap(caller -> states.stream().map(state -> new JournalSight(state, caller)))
+              .toList();
+      note(sights);
+      ListComparison lists = new ListComparison(world, world.cast().user(person), sights, filter);
+      served.addAll(lists.servedAspects());
+      for (Difference difference : lists.differences()) {
+        if (!isKnown.test(difference)) {
+          throw new AssertionError(
+              "After “%s”, for %s: %s".formatted(log.get(log.size() - 1), person, difference));
+        }
+      }
+    }
+  }
+
+  private void note(List<JournalSight> sights) {
+    noteIf(sights.isEmpty(), Seen.PERSON_WITHOUT_ROLE);
+    for (JournalSight sight : sights) {
+      int allActions = sight.state.assessment().plan().actions().size();
+      noteIf(sight.mustDeclare(), Seen.DECLARATION_OUTSTANDING);
+      noteIf(sight.isBlinded(), Seen.STEP_HIDDEN);
+      noteIf(
+          sight.isBlinded() && sight.actions().size() < allActions,
+          Seen.ACTION_HIDDEN_BY_BLIND_STEP);
+      noteIf(!sight.open && !sight.actions().isEmpty(), Seen.ACTION_WITHOUT_CASE_ACCESS);
+      noteIf(
+          sight.isShown() && !sight.isBlinded() && sight.reviews().isEmpty(), Seen.LIMITED_READER);
+    }
+  }
+
+  private void noteIf(boolean happened, Seen state) {
+    if (happened) {
+      seen.add(state);
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.people.admin.TenantProvisioner;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
+import org.candour.deploy.simulation.ListAccessRun.Seen;
+import org.candour.deploy.simulation.ListComparison.Aspect;
+import org.candour.deploy.simulation.ListComparison.Difference;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.access.CaseVisibilityFilter;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Checks that the lists serve each person exactly what the journals give them, throughout a random
+ * history. {@code platform-core/docs/database.md} describes it.
+ */
+@Tag("database")
+@DisplayName("Lists and the journal agree on access")
+class ListAccessTest {
+  private static final Path LOGS = Path.of("target/simulation");
+  private static final long SEED = Long.getLong("candour.simulation.seed", 1);
+  private static final int SEEDS = Integer.getInteger("candour.simulation.seeds", 1);
+  private static final String POLICY = System.getProperty("candour.simulation.policy", "");
+
+  /** The short run ends as soon as each disturbance has happened. */
+  private static final int LEAST_ACTS = TestScope.WHOLE ? 30 : 0;
+
+  /** Where the lists are known to disagree with the journal. */
+  private static final Map<String, Predicate<Difference>> EXCEPTIONS =
+      Map.of(
+          "deadlines are listed before the declarations are made",
+          found ->
+              found.isIn(Aspect.DEADLINES, Aspect.NEXT_DUE)
+                  && found.anySight(JournalSight::mustDeclare),
+          "while a blind pair is incomplete, full readers are listed only their own part",
+          found -> found.anySight(ListAccessTest::awaitsBlindPair) && showsLess(found),
+          "the scrutineer's lists use tasks that the case shows only to the business unit",
+          found ->
+              found.isIn(Aspect.URGENCY, Aspect.EVERYONES_UNDATED_TASKS)
+                  && found.anySight(sight -> sight.caller.role() == PrimaryRole.SCRUTINEER),
+          "a leaver's tasks are not reassigned until the hourly job",
+          found ->
+              found.isIn(
+                      Aspect.OWN_TASKS,
+                      Aspect.HOME_TASKS,
+                      Aspect.EVERYONES_UNDATED_TASKS,
+                      Aspect.LIVE_NEXT_TASK,
+                      Aspect.URGENCY)
+                  && found.anySight(sight -> anAppointmentEndsNow(sight.state)));
+
+  private static final String BLIND_STEP =
+      """
+      THIS-view:
+        decision: What the THIS reader finds
+        who: THIS-reader
+        blind to: OTHER-view
+        rule: NA-C-10
+        options: { sound: Practice was sound, not-sound: Practice fell short }
+        if they disagree: not set
+        within: 10 days
+        of: referral
+      """;
+  private static final String READERS =
+      """
+      posts:
+        first-reader: { name: First reader }
+        second-reader: { name: Second reader }
+      """;
+  private static final String DECLARATION =
+      """
+      access:
+        declare first:
+          confidential: { name: I will keep this case confidential, rule: NA-C-10 }
+      """;
+
+  /** No bundled policy has blind steps, so two variants of a template add them. */
+  private static Map<String, Function<Services, Framework>> policies() {
+    Map<String, Function<Services, Framework>> policies = new LinkedHashMap<>();
+    policies.put("blind-and-declared", services -> openBlind(services, DECLARATION));
+    if (TestScope.WHOLE || !POLICY.isEmpty()) {
+      policies.put("blind", services -> openBlind(services, ""));
+      Policy.all().forEach(policy -> policies.put(policy.id(), policy::open));
+    }
+    policies.keySet().removeIf(id -> !POLICY.isEmpty() && !List.of(POLICY.split(",")).contains(id));
+    return policies;
+  }
+
+  private static Framework openBlind(Services services, String access) {
+    TemplateParameters parameters =
+        new TemplateParameters(
+            new PartnershipId("blind"),
+            "Simulated Partnership",
+            BankHolidays.ENGLAND_AND_WALES,
+            services.clock().today());
+    String steps =
+        BLIND_STEP.replace("THIS", "first").replace("OTHER", "second")
+            + BLIND_STEP.replace("THIS", "second").replace("OTHER", "first")
+            + "agency-facts:\n";
+    ByteString text =
+        ByteString.utf8(
+            InstallationFixture.TEXTS
+                .begun("children", parameters)
+                .utf8()
+                .replace("\nposts:\n", "\n" + access + READERS)
+                .replace("      agency-facts:\n", steps.indent(6)));
+    Framework framework = InstallationFixture.TEXTS.framework(text);
+    return services
+        .queries()
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              TenantProvisioner.open(
+                  tx, parameters.partnership(), framework, text, services.clock().instant());
+              return framework;
+            });
+  }
+
+  @TestFactory
+  Stream<DynamicTest> through_conflicts_blind_steps_erasure_and_time() {
+    return LongStream.range(SEED, SEED + SEEDS)
+        .boxed()
+        .flatMap(
+            seed ->
+                policies().entrySet().stream()
+                    .map(
+                        policy ->
+                            DynamicTest.dynamicTest(
+                                policy.getKey() + ", seed " + seed,
+                                () -> play(policy.getKey(), policy.getValue(), seed))));
+  }
+
+  private static void play(String name, Function<Services, Framework> policy, long seed)
+      throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      Services services = Policy.services(installation);
+      World world = World.of(services, policy.apply(services), seed);
+      Map<String, Integer> excused = new TreeMap<>();
+      ListAccessRun run =
+          new ListAccessRun(
+              world,
+              new PreviousReleaseNode(installation.database()),
+              difference -> isExcused(difference, excused));
+      Path log = Files.createDirectories(LOGS).resolve(name + "-" + seed + "-lists.txt");
+      try {
+        play(world, run);
+      } catch (AssertionError | RuntimeException failure) {
+        throw new AssertionError(
+            "%s, seed %d (history in %s): %s".formatted(name, seed, log, failure.getMessage()),
+            failure);
+      } finally {
+        run.log.add("Excused: " + excused);
+        Files.write(log, run.log);
+      }
+    }
+  }
+
+  private static void play(World world, ListAccessRun run) {
+    List<Disturbances.Kind> disturbances = new ArrayList<>(List.of(Disturbances.Kind.values()));
+    Set<Seen> states = EnumSet.allOf(Seen.class);
+    if (world.framework().access().declarations().isEmpty()) {
+      disturbances.remove(Disturbances.Kind.DECLARATION_MADE);
+      states.remove(Seen.DECLARATION_OUTSTANDING);
+    }
+    // a type that asks agencies for returns has readers who see only their own part
+    List<ReviewType> types =
+        world.dice().shuffled(world.reviewTypes()).stream()
+            .filter(type -> type.steps().stream().anyMatch(type::asksForReturn))
+            .toList();
+    if (types.stream().allMatch(type -> type.blind().isEmpty())) {
+      states.removeAll(Set.of(Seen.STEP_HIDDEN, Seen.ACTION_HIDDEN_BY_BLIND_STEP));
+    }
+
+    run.play(types, disturbances, LEAST_ACTS);
+
+    assertThat(run.seen).as("the states that occurred").containsAll(states);
+    assertThat(run.served).as("what the lists served").contains(Aspect.values());
+  }
+
+  private static boolean awaitsBlindPair(JournalSight sight) {
+    return sight.isShown()
+        && !sight.caller.canSeeAccessLog()
+        && CaseVisibilityFilter.hasPendingBlindSteps(sight.state.assessment());
+  }
+
+  private static boolean showsLess(Difference found) {
+    return found.isIn(Aspect.NEXT_DUE, Aspect.LIVE_TOTAL)
+        || found.extra().equals(List.of("open actions | false"))
+        || (found.extra().isEmpty()
+            && found.isIn(
+                Aspect.CASE_PROGRESS,
+                Aspect.URGENCY,
+                Aspect.DEADLINES,
+                Aspect.LIVE_REVIEW,
+                Aspect.LIVE_NEXT_TASK,
+                Aspect.OVERVIEW));
+  }
+
+  private static boolean anAppointmentEndsNow(CaseState state) {
+    return state.file().appointments().all().stream()
+        .flatMap(appointment -> appointment.until().stream())
+        .anyMatch(lastDay -> LondonTime.endOf(lastDay).equals(state.now()));
+  }
+
+  private static boolean isExcused(Difference difference, Map<String, Integer> counts) {
+    Optional<String> exception =
+        EXCEPTIONS.keySet().stream()
+            .sorted()
+            .filter(name -> EXCEPTIONS.get(name).test(difference))
+            .findFirst();
+    exception.ifPresent(name -> counts.merge(name, 1, Integer::sum));
+    return exception.isPresent();
+  }
+}

@@ -1,0 +1,550 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.application.reviews.actions.ActionService;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.HomeView;
+import org.candour.application.work.home.LiveReviews;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
+
+/** Compares what the lists serve to one person with what the journals give them. */
+final class ListComparison {
+  /** The reference of a figure that covers every case. */
+  private static final String ALL_CASES = "all cases";
+
+  private static final int MOST_CHANGES_IN_OVERVIEW = 5;
+  private static final int DAYS_OF_CHANGES_IN_OVERVIEW = 90;
+  private static final int FIRST_YEAR_WITHOUT_DATE = 2900;
+
+  /** A part of a list. */
+  enum Aspect {
+    CASE_ROW,
+    CASE_PROGRESS,
+    URGENCY,
+    NEXT_DUE,
+    LIVE_REVIEW,
+    LIVE_NEXT_TASK,
+    LIVE_TOTAL,
+    HOME_TASKS,
+    OWN_TASKS,
+    OWN_ACTIONS,
+    EVERYONES_UNDATED_TASKS,
+    DEADLINES,
+    ACTIONS,
+    ACTION_FILTER,
+    ACTIONS_IN_MENU,
+    OVERDUE_ACTIONS,
+    OVERVIEW
+  }
+
+  /**
+   * What a list gets wrong about one case.
+   *
+   * @param sights the person's sight of that case, or of each case for a total
+   */
+  record Difference(
+      Aspect aspect,
+      String reference,
+      List<JournalSight> sights,
+      List<String> extra,
+      List<String> missing) {
+
+    boolean isIn(Aspect... aspects) {
+      return List.of(aspects).contains(aspect);
+    }
+
+    boolean anySight(Predicate<JournalSight> test) {
+      return sights.stream().anyMatch(test);
+    }
+
+    @Override
+    public String toString() {
+      return "%s of %s%n  only in the list: %s%n  only in the journal: %s"
+          .formatted(aspect, reference, extra, missing);
+    }
+  }
+
+  private record Key(Aspect aspect, String reference) {}
+
+  private final Casework casework;
+  private final TenantUser user;
+  private final List<JournalSight> sights;
+  private final Instant now;
+  private final Map<Key, List<String>> served = new LinkedHashMap<>();
+  private final Map<Key, List<String>> expected = new LinkedHashMap<>();
+
+  /**
+   * Reads every list.
+   *
+   * @param sights one for each case; none if the person has no role
+   * @param filter the filter of the action list to try besides "all"
+   */
+  ListComparison(World world, TenantUser user, List<JournalSight> sights, ProgressFilter filter) {
+    this.casework = world.casework();
+    this.user = user;
+    this.sights = sights;
+    this.now = world.clock().instant();
+    cases();
+    tasks();
+    deadlines();
+    home();
+    actions(filter);
+    overview();
+  }
+
+  /** Returns the aspects of which a list served something. */
+  Set<Aspect> servedAspects() {
+    return served.keySet().stream().map(Key::aspect).collect(Collectors.toSet());
+  }
+
+  List<Difference> differences() {
+    return Stream.concat(served.keySet().stream(), expected.keySet().stream())
+        .distinct()
+        .map(
+            key ->
+                new Difference(
+                    key.aspect(),
+                    key.reference(),
+                    sights.stream()
+                        .filter(
+                            sight ->
+                                Set.of(ALL_CASES, sight.state.reference())
+                                    .contains(key.reference()))
+                        .toList(),
+                    without(served, expected, key),
+                    without(expected, served, key)))
+        .filter(difference -> !difference.extra().isEmpty() || !difference.missing().isEmpty())
+        .toList();
+  }
+
+  private static List<String> without(
+      Map<Key, List<String>> these, Map<Key, List<String>> those, Key key) {
+    List<String> left = new ArrayList<>(these.getOrDefault(key, List.of()));
+    those.getOrDefault(key, List.of()).forEach(left::remove);
+    return left;
+  }
+
+  private void serve(Aspect aspect, String reference, Object... parts) {
+    served.computeIfAbsent(new Key(aspect, reference), key -> new ArrayList<>()).add(line(parts));
+  }
+
+  private void expect(Aspect aspect, String reference, Object... parts) {
+    expected.computeIfAbsent(new Key(aspect, reference), key -> new ArrayList<>()).add(line(parts));
+  }
+
+  private void expect(Aspect aspect, JournalSight sight, Object... parts) {
+    expect(aspect, sight.state.reference(), parts);
+  }
+
+  private static String line(Object... parts) {
+    return Stream.of(parts).map(String::valueOf).collect(Collectors.joining(" | "));
+  }
+
+  private void cases() {
+    for (ListRows.CaseRow row :
+        casework.lists().browse(user, 1).map(list -> list.cases().rows()).orElse(List.of())) {
+      serve(Aspect.CASE_ROW, row.reference(), row.status(), row.subject());
+      row.nextDue().ifPresent(due -> serve(Aspect.NEXT_DUE, row.reference(), due));
+      for (ListRows.ReviewLine review : row.reviews()) {
+        serve(Aspect.CASE_PROGRESS, row.reference(), progress(review.progress()));
+        Instant urgentAt = review.progress().urgentAt();
+        if (LondonTime.dayOf(urgentAt).getYear() < FIRST_YEAR_WITHOUT_DATE) {
+          serve(Aspect.URGENCY, row.reference(), review.progress().review(), urgentAt);
+        }
+      }
+    }
+    for (JournalSight sight : sights) {
+      if (sight.open) {
+        expect(Aspect.CASE_ROW, sight, sight.status(), sight.subject());
+      }
+      Stream.concat(
+              sight.deadlines().stream().flatMap(due -> due.dueBefore().stream()),
+              sight.rechecks().stream()
+                  .filter(Assessment.WorkListItem::referral)
+                  .map(ListComparison::due))
+          .min(Comparator.naturalOrder())
+          .ifPresent(due -> expect(Aspect.NEXT_DUE, sight, due));
+      for (ReviewStatus review : sight.reviews()) {
+        expect(Aspect.CASE_PROGRESS, sight, progress(review));
+        sight.urgentAt(review).ifPresent(at -> expect(Aspect.URGENCY, sight, review.review(), at));
+      }
+    }
+  }
+
+  private static String progress(ReviewProgressRow row) {
+    return line(
+        row.review(),
+        row.phase() == ReviewProgressRow.Phase.COMPLETED,
+        row.stage(),
+        row.phaseName(),
+        row.outcomeName(),
+        row.clock().map(clock -> line(clock.caption(), clock.dueBefore())),
+        row.returnsReceived() + " of " + row.returnsRequested());
+  }
+
+  private String progress(ReviewStatus review) {
+    ReviewProgress progress = ReviewProgress.of(review, now);
+    return line(
+        review.review(),
+        isCompleted(review),
+        progress.currentStage().map(ReviewStage::name).orElse(""),
+        progress.phase().orElse(""),
+        progress.outcome().map(ReviewOutcome::label).orElse(""),
+        progress
+            .clock()
+            .map(clock -> line(clock.caption(), clock.deadline().dueBefore().orElseThrow())),
+        returns(review, progress));
+  }
+
+  private static boolean isCompleted(ReviewStatus review) {
+    return review.steps().stream().allMatch(StepStatus::isDone);
+  }
+
+  /** Counts the returns to the first open request, or else to the last that was answered. */
+  private static String returns(ReviewStatus review, ReviewProgress progress) {
+    String counted = "0 of 0";
+    for (StepStatus step : review.steps()) {
+      boolean awaited = step.state() == StepStatus.State.OPEN;
+      if (review.type().asksForReturn(step.step())
+          && (progress.outcome().isEmpty() || progress.isInStage(step))
+          && (awaited ? step.agencies().size() : step.byAgency().size()) > 0) {
+        counted = step.byAgency().size() + " of " + step.agencies().size();
+        if (awaited) {
+          break;
+        }
+      }
+    }
+    return counted;
+  }
+
+  private List<ListRows.WorkRow> dated(boolean own) {
+    ListRows.WorkFilter filter = new ListRows.WorkFilter(own, ListRows.WorkFilter.Due.ALL);
+    ListRows.Page<ListRows.WorkRow> first = casework.lists().work(user, filter, 1).due();
+    List<ListRows.WorkRow> rows = new ArrayList<>(first.rows());
+    for (int page = 2; page <= first.pages(); page++) {
+      rows.addAll(casework.lists().work(user, filter, page).due().rows());
+    }
+    return rows;
+  }
+
+  private void tasks() {
+    serveTasks(
+        Aspect.OWN_TASKS,
+        Aspect.OWN_ACTIONS,
+        dated(true),
+        casework.lists().undatedTasks(user, true));
+    for (ListRows.OpenTask row : casework.lists().undatedTasks(user, false)) {
+      serve(Aspect.EVERYONES_UNDATED_TASKS, row.reference(), task(row.task()), row.subject());
+    }
+    for (JournalSight sight : sights) {
+      expectTasks(Aspect.OWN_TASKS, Aspect.OWN_ACTIONS, sight);
+      for (Task task : sight.everyonesUndatedTasks()) {
+        expect(Aspect.EVERYONES_UNDATED_TASKS, sight, task(task), sight.subject());
+      }
+    }
+  }
+
+  private void serveTasks(
+      Aspect tasks, Aspect actions, List<ListRows.WorkRow> dated, List<ListRows.OpenTask> undated) {
+    for (ListRows.WorkRow row : dated) {
+      row.task()
+          .ifPresent(
+              task ->
+                  serve(
+                      task.kind() == ListRows.Task.Kind.ACTION ? actions : tasks,
+                      row.reference(),
+                      TaskList.line(
+                          task.review().orElse(ReviewType.OF_CASE), task.step(), row.stepName()),
+                      row.dueBefore(),
+                      row.overdue(),
+                      task.subject()));
+    }
+    undated.forEach(row -> serve(tasks, row.reference(), task(row.task()), row.subject()));
+  }
+
+  private void expectTasks(Aspect tasks, Aspect actions, JournalSight sight) {
+    sight.ownTasks().forEach(task -> expect(tasks, sight, task(task), sight.subject()));
+    for (ActionStatus action : sight.ownActions()) {
+      String name =
+          (action.state().waits() ? "Review the update: " : "")
+              + action.description().displayText();
+      expect(
+          actions,
+          sight,
+          TaskList.line(ReviewType.OF_CASE, action.action(), name),
+          LondonTime.endOf(action.by()),
+          isOverdue(action),
+          sight.isShown() ? sight.subject() : "");
+    }
+  }
+
+  private String task(Task task) {
+    return task.dueBefore()
+        .map(due -> line(TaskList.line(task), due, !task.isTarget() && !now.isBefore(due)))
+        .orElseGet(() -> TaskList.line(task));
+  }
+
+  private boolean isOverdue(ActionStatus action) {
+    return action.state().isOpen() && action.by().isBefore(LondonTime.dayOf(now));
+  }
+
+  private void deadlines() {
+    for (ListRows.WorkRow row : dated(false)) {
+      if (row.reference().isEmpty()) {
+        continue; // a recurring duty, which belongs to no case
+      }
+      ListRows.Task task = row.task().orElseThrow();
+      if (task.kind() == ListRows.Task.Kind.STEP) {
+        serve(
+            Aspect.DEADLINES,
+            row.reference(),
+            task.review().orElse(ReviewType.OF_CASE),
+            task.step(),
+            row.dueBefore(),
+            row.overdue(),
+            task.subject());
+      }
+    }
+    for (JournalSight sight : sights) {
+      for (StepDeadline deadline : sight.deadlines()) {
+        Instant due = deadline.dueBefore().orElseThrow();
+        boolean overdue = !deadline.target() && !now.isBefore(due);
+        expect(
+            Aspect.DEADLINES,
+            sight,
+            deadline.review(),
+            deadline.step(),
+            due,
+            overdue,
+            sight.subject());
+      }
+      sight.rechecks().stream()
+          .map(
+              item ->
+                  line(
+                      ReviewType.OF_CASE,
+                      CaseTasks.RECHECK,
+                      due(item),
+                      item.referral() && !now.isBefore(due(item)),
+                      sight.subject()))
+          .forEach(recheck -> expect(Aspect.DEADLINES, sight, recheck));
+    }
+  }
+
+  private static Instant due(Assessment.WorkListItem recheck) {
+    return LondonTime.endOf(LondonTime.dayOf(recheck.since()));
+  }
+
+  private void home() {
+    Optional<HomeView> found =
+        casework.home().viewWithAttention(user).map(HomeService.WithAttention::view);
+    assertThat(found.isPresent()).as("%s has a home page", user).isEqualTo(!sights.isEmpty());
+    found.ifPresent(
+        home -> {
+          homeTasks(home.tasks());
+          liveReviews(home);
+          if (home.caller().inBusinessUnit()) {
+            overdueActions(
+                home.overdueActions().stream().mapToInt(HomeView.AgencyCount::count).sum());
+          }
+        });
+  }
+
+  private void homeTasks(HomeView.Tasks tasks) {
+    serveTasks(Aspect.HOME_TASKS, Aspect.HOME_TASKS, tasks.dated(), tasks.undated());
+    sights.forEach(sight -> expectTasks(Aspect.HOME_TASKS, Aspect.HOME_TASKS, sight));
+    if (tasks.total() > tasks.dated().size() + tasks.undated().size()) {
+      // Home has room for only the first few
+      expected.forEach(
+          (key, lines) -> {
+            if (key.aspect() == Aspect.HOME_TASKS) {
+              lines.retainAll(served.getOrDefault(key, List.of()));
+            }
+          });
+    }
+  }
+
+  private void liveReviews(HomeView home) {
+    for (LiveReviews.Review row : home.reviews().rows()) {
+      serve(Aspect.LIVE_REVIEW, row.reference(), progress(row.progress()), row.subject());
+      row.nextTask()
+          .ifPresent(
+              next -> serve(Aspect.LIVE_NEXT_TASK, row.reference(), task(next.task()), next.own()));
+    }
+    int total = 0;
+    if (home.caller().canSeeAccessLog() || home.caller().role() == PrimaryRole.CHAIR) {
+      for (JournalSight sight : sights) {
+        for (ReviewStatus review : sight.reviews()) {
+          if (!isCompleted(review)) {
+            total++;
+            expect(Aspect.LIVE_REVIEW, sight, progress(review), sight.subject());
+            sight
+                .nextTask(review)
+                .ifPresent(
+                    next -> expect(Aspect.LIVE_NEXT_TASK, sight, task(next.task()), next.own()));
+          }
+        }
+      }
+    }
+    serve(Aspect.LIVE_TOTAL, ALL_CASES, home.reviews().total());
+    expect(Aspect.LIVE_TOTAL, ALL_CASES, total);
+  }
+
+  /** A total covers the whole partnership, whatever its reader can open. */
+  private void overdueActions(int count) {
+    serve(Aspect.OVERDUE_ACTIONS, ALL_CASES, count);
+    expect(
+        Aspect.OVERDUE_ACTIONS,
+        ALL_CASES,
+        sights.stream()
+            .flatMap(sight -> sight.state.assessment().plan().actions().stream())
+            .filter(this::isOverdue)
+            .count());
+  }
+
+  private void actions(ProgressFilter filter) {
+    ActionService actions = casework.actions();
+    for (ActionView row : actionList(ProgressFilter.ALL)) {
+      serve(Aspect.ACTIONS, row.reference(), action(row.action()), row.inCase(), details(row));
+    }
+    for (ActionView row : actionList(filter)) {
+      serve(Aspect.ACTION_FILTER, row.reference(), filter, row.action().action());
+    }
+    for (JournalSight sight : sights) {
+      for (ActionStatus action : sight.actions()) {
+        String onItsPage =
+            actions
+                .view(user, sight.state.reference(), action.action())
+                .map(ListComparison::details)
+                .orElse("no page");
+        expect(Aspect.ACTIONS, sight, action(action), sight.isShown(), onItsPage);
+        if (matches(filter, action)) {
+          expect(Aspect.ACTION_FILTER, sight, filter, action.action());
+        }
+      }
+    }
+    serve(Aspect.ACTIONS_IN_MENU, ALL_CASES, actions.hasAny(user));
+    expect(
+        Aspect.ACTIONS_IN_MENU,
+        ALL_CASES,
+        sights.stream().anyMatch(sight -> !sight.actions().isEmpty()));
+  }
+
+  private List<ActionView> actionList(ProgressFilter filter) {
+    return casework.actions().list(user, new ActionSearchCriteria("", "", filter, ""), 1).rows();
+  }
+
+  private boolean matches(ProgressFilter filter, ActionStatus action) {
+    boolean live = action.state().isOpen() || action.state().waits();
+    return switch (filter) {
+      case OPEN -> live;
+      case OVERDUE -> isOverdue(action);
+      case WAITING -> action.state().waits();
+      case CLOSED -> !live;
+      case ALL -> true;
+    };
+  }
+
+  private static String action(ActionStatus action) {
+    return line(
+        action.action(),
+        action.description().displayText(),
+        action.state(),
+        action.by(),
+        action.agency(),
+        action.person());
+  }
+
+  private static String details(ActionView view) {
+    return line(
+        view.ownerName(),
+        view.recommendation(),
+        view.origin(),
+        view.evidence(),
+        view.latestReport(),
+        view.measure(),
+        view.checkResult(),
+        view.checkDue(),
+        view.type(),
+        view.inActionLog(),
+        List.of(
+            view.canReport(),
+            view.canManage(),
+            view.canAccept(),
+            view.canReopen(),
+            view.canChange()));
+  }
+
+  private void overview() {
+    Optional<BoardOverview> found = casework.boardOverview().view(user, Optional.empty());
+    Set<PrimaryRole> without = Set.of(PrimaryRole.AGENCY_CONTACT, PrimaryRole.REVIEWER);
+    assertThat(found.isPresent())
+        .as("%s has an overview", user)
+        .isEqualTo(!sights.isEmpty() && !without.contains(sights.get(0).caller.role()));
+    found.ifPresent(this::overview);
+  }
+
+  private void overview(BoardOverview overview) {
+    overview.totals().stream()
+        .filter(total -> total.measure() == Measure.ACTIONS_OVERDUE)
+        .forEach(total -> overdueActions(total.count()));
+    String everything =
+        line(overview.waiting(), overview.changes(), overview.topics().liveReviews().rows());
+    LocalDate since = LondonTime.dayOf(now).minusDays(DAYS_OF_CHANGES_IN_OVERVIEW);
+    boolean openActions = false;
+    for (JournalSight sight : sights) {
+      String reference = sight.state.reference();
+      List<ReviewStatus> reviews = sight.reviews();
+      boolean mustBeNamed =
+          overview.changes().size() < MOST_CHANGES_IN_OVERVIEW
+              && reviews.stream().anyMatch(review -> review.opened().day().isAfter(since));
+      if (everything.contains(reference)) {
+        serve(Aspect.OVERVIEW, reference, "named");
+      }
+      if (mustBeNamed || (everything.contains(reference) && !reviews.isEmpty())) {
+        expect(Aspect.OVERVIEW, reference, "named");
+      }
+      openActions |=
+          sight.actions().stream()
+              .filter(action -> action.state().isOpen())
+              .anyMatch(
+                  action -> reviews.stream().anyMatch(in -> in.review().equals(action.review())));
+    }
+    serve(Aspect.OVERVIEW, ALL_CASES, "open actions", overview.openActions());
+    expect(Aspect.OVERVIEW, ALL_CASES, "open actions", openActions);
+  }
+}
