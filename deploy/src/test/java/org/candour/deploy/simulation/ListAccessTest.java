@@ -40,6 +40,7 @@ import org.junit.jupiter.api.TestFactory;
  * Checks that the lists serve each person exactly what the journals give them, throughout a random
  * history. {@code platform-core/docs/database.md} describes it.
  */
+@Tag("sampled")
 @Tag("database")
 @DisplayName("Lists and the journal agree on access")
 class ListAccessTest {
