@@ -3,10 +3,13 @@ package org.candour.persistence;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReadKind;
@@ -68,9 +71,12 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
 
   @Override
   public void logReads(PartnershipId partnership, List<AccessLogRow> reads) {
+    // A repeated key would have the rows inserted one by one.
+    Set<String> logged = reads.size() > 1 ? logged(partnership, reads) : Set.of();
     sql.insertNewRows(
         "reading (partnership, id, person, read_at, operation, subject, part, capacity, refused)",
         reads.stream()
+            .filter(read -> !logged.contains(read.id()))
             .sorted(Comparator.comparing(AccessLogRow::id)) // the same lock order for every writer
             .map(
                 read ->
@@ -85,6 +91,17 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
                         read.capacity(),
                         read.refused()))
             .toList());
+  }
+
+  private Set<String> logged(PartnershipId partnership, List<AccessLogRow> reads) {
+    return Set.copyOf(
+        sql.query(
+            "select id from reading force index (primary) where partnership = ? and id in ("
+                + String.join(", ", Collections.nCopies(reads.size(), "?"))
+                + ")",
+            row -> row.getString(1),
+            Stream.concat(Stream.of(partnership.value()), reads.stream().map(AccessLogRow::id))
+                .toList()));
   }
 
   @Override

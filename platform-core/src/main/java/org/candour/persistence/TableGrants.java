@@ -83,7 +83,8 @@ final class TableGrants {
     rights.put("import_choice", Set.of("SELECT", "INSERT", "UPDATE"));
     rights.put("case_summary", NO_DELETE);
     rights.put("job_visit", NO_DELETE);
-    rights.put("past_review", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("referral_tally", NO_DELETE);
+    rights.put("past_review", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("past_item", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("own_note", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("minutes_text", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));

@@ -12,13 +12,17 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.ReviewSummary;
 
 /** One row in each table of imported history and of summaries. */
-final class HistoryRows {
+public final class HistoryRows {
   static final String ID = "past-1";
-  static final LocalDate DAY = LocalDate.of(2024, 4, 1);
+  public static final String SETTLED = "R2";
+  public static final LocalDate DAY = LocalDate.of(2024, 4, 1);
   static final AccessScope READER =
       new AccessScope(TestStore.SAM, false, Set.of("body:board"), DAY);
 
@@ -51,10 +55,38 @@ final class HistoryRows {
             List.of(
                 new PastReview(
                     ID, "R1", "rapid", "", "", dates, List.of(), "", "", DAY, List.of(item))));
+    settle(tx, partnership, caseId);
+  }
+
+  /** Stores the summary of a referral that met its time limit and ended. */
+  public static void settle(Store.Tx tx, PartnershipId partnership, String caseId) {
     tx.repository(SummaryRepository.class)
         .put(
             partnership,
             tx.cases().byId(partnership, caseId).orElseThrow(),
-            new CaseSummary(List.of(), Map.of(), false, Optional.empty()));
+            new CaseSummary(List.of(onTime(caseId)), Map.of(), false, Optional.empty()));
+  }
+
+  private static ReviewSummary onTime(String caseId) {
+    FirstLimit limit =
+        new FirstLimit(
+            DAY, DAY, StatutoryClock.Unit.DAY, 1, Optional.of(new FirstLimit.Met(DAY, 1)));
+    return new ReviewSummary(
+        caseId,
+        SETTLED,
+        "review-1",
+        ReviewSummary.Kind.REVIEW,
+        "rapid",
+        "Rapid",
+        "",
+        DAY,
+        Optional.empty(),
+        Optional.of(limit),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(DAY),
+        Optional.empty(),
+        List.of(),
+        List.of());
   }
 }

@@ -110,9 +110,8 @@ class ProgressRepositoryTest {
     Map<String, List<Object>> questions = new HashMap<>();
     questions.put("ProgressRepository.outdated", List.of("", 5));
     questions.put("ProgressRepository.ofCases", List.of(OWNER, List.of(id)));
-    questions.put(
-        "ProgressRepository.mostUrgent",
-        List.of(OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 5));
+    questions.put("ProgressRepository.mostUrgent", List.of(OWNER, Phase.INITIAL, 5));
+    questions.put("ProgressRepository.casesIn", List.of(List.of(Phase.INITIAL), 5));
     questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
     questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
 
@@ -167,7 +166,7 @@ class ProgressRepositoryTest {
 
     for (Instant now : List.of(NOW, NOW.plusSeconds(1))) {
       List<OpenTaskItem> found =
-          tasks(db, stored -> stored.dated(db.here(), OWNER, DueFilter.all(), now, 9));
+          tasks(db, stored -> stored.dated(db.here(), OWNER, DueFilter.all(), now, 9)).first();
       assertThat(found)
           .extracting(OpenTaskItem::task)
           .hasSize(2)
@@ -210,10 +209,7 @@ class ProgressRepositoryTest {
     }
 
     List<ReviewItem> urgent =
-        ask(
-            db,
-            progress ->
-                progress.mostUrgent(db.here(), OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 2));
+        ask(db, progress -> progress.mostUrgent(db.here(), OWNER, Phase.INITIAL, 2));
     long counted = ask(db, progress -> progress.count(db.here(), OWNER, Phase.INITIAL, 2));
 
     assertThat(urgent)
@@ -285,12 +281,9 @@ class ProgressRepositoryTest {
           ProgressRepository progress = tx.repository(ProgressRepository.class);
           TaskRepository tasks = tx.repository(TaskRepository.class);
           long before = DueDatesTest.handlerReads(sql);
-          assertThat(
-                  progress.mostUrgent(
-                      db.here(), OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 10))
-              .hasSize(10);
+          assertThat(progress.mostUrgent(db.here(), OWNER, Phase.INITIAL, 10)).hasSize(10);
           assertThat(progress.clocks(db.here(), OWNER, NOW, later, 10, 10).ending()).hasSize(10);
-          assertThat(tasks.undated(db.here(), OWNER, true, NOW, 10)).hasSize(10);
+          assertThat(tasks.undated(db.here(), OWNER, true, NOW, 10).first()).hasSize(10);
           assertThat(progress.count(db.here(), OWNER, Phase.INITIAL, 10)).isEqualTo(10);
           assertThat(progress.clocks(db.here(), OWNER, later, later, 10, 10))
               .isEqualTo(new ProgressRepository.ReviewClocks(10, List.of()));

@@ -44,12 +44,7 @@ class PageBudgetTest {
    * alone stands for every role.
    */
   private static final Set<String> FROM_PROJECTIONS =
-      Set.of(
-          "meetings/business-unit",
-          "meetings/chair",
-          "meetings/member",
-          "meetings/reviewer",
-          "meetings/scrutineer");
+      Set.of("home", "tasks", "cases", "actions", "meetings");
 
   private static final int MOST_ROWS_FROM_PROJECTIONS = 1_000;
   private static final double MARGIN = 1.1;

@@ -136,21 +136,29 @@ class StoreBenchmark {
     ground.seedLists();
     ListService lists = ground.casework().lists();
     print("%-26s %14s %14s %7s", "milliseconds", "1,000 cases", "150,000 cases", "times");
-    work("work list, 1 thread", 1, in -> lists.work(StoreBenchmarkFixture.user(in), EVERYBODYS, 1));
-    work("  4 threads", 4, in -> lists.work(StoreBenchmarkFixture.user(in), EVERYBODYS, 1));
-    work("  one's own", 1, in -> lists.work(StoreBenchmarkFixture.user(in), OWN, 1));
+    work(
+        "work list, 1 thread",
+        1,
+        in -> lists.work(StoreBenchmarkFixture.user(in), EVERYBODYS, 1).due());
+    work("  4 threads", 4, in -> lists.work(StoreBenchmarkFixture.user(in), EVERYBODYS, 1).due());
+    work("  one's own", 1, in -> lists.work(StoreBenchmarkFixture.user(in), OWN, 1).due());
     work(
         "  of an agency",
         1,
-        in -> lists.work(new TenantUser(new PartnershipId(in), CONTACT), EVERYBODYS, 1));
-    work("  programs, capped", 1, in -> lists.workCapped(StoreBenchmarkFixture.user(in), false, 1));
+        in -> lists.work(new TenantUser(new PartnershipId(in), CONTACT), EVERYBODYS, 1).due());
     work(
-        "  whole totals (programs)", 1, in -> lists.work(StoreBenchmarkFixture.user(in), false, 1));
+        "  programs, capped",
+        1,
+        in -> lists.workCapped(StoreBenchmarkFixture.user(in), false, 1).due());
+    work(
+        "  whole totals (programs)",
+        1,
+        in -> lists.work(StoreBenchmarkFixture.user(in), false, 1).due());
   }
 
-  private static void work(String what, int threads, Function<String, ListRows.Work> list)
+  private static void work(String what, int threads, Function<String, ListRows.Page<?>> list)
       throws Exception {
-    Consumer<String> page = in -> assertEquals(PAGE, list.apply(in).due().rows().size(), what);
+    Consumer<String> page = in -> assertEquals(PAGE, list.apply(in).rows().size(), what);
     millis(threads, () -> page.accept(StoreBenchmarkFixture.SHORT_LIST));
     page(what, threads, StoreBenchmarkFixture.SHORT_LIST, StoreBenchmarkFixture.LONG_LIST, page);
   }

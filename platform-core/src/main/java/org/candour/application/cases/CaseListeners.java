@@ -21,7 +21,6 @@ final class CaseListeners {
           new DuplicateReportCheck(),
           new ScrutinyReportCheck(),
           new ConfirmationProjector(),
-          new ActionProjector(),
           new LearningProjector(),
           (context, update) ->
               CommentNotifier.enqueue(

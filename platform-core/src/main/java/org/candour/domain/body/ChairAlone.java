@@ -22,6 +22,11 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
   }
 
   @Override
+  public Optional<LocalDate> nextChangeOfPost(LocalDate day) {
+    return chair.nextChangeOfPost(day);
+  }
+
+  @Override
   public Optional<String> post(Facts facts) {
     return chair.post(facts);
   }

@@ -95,6 +95,13 @@ public record ChairRotates(
   }
 
   @Override
+  public Optional<LocalDate> nextChangeOfPost(LocalDate day) {
+    return turns.stream().anyMatch(ChairTurn::post)
+        ? Optional.of(since.plus(period.multipliedBy(turnIndexOn(day) + 1)))
+        : Optional.empty();
+  }
+
+  @Override
   public Optional<String> post(Facts facts) {
     return Optional.empty();
   }

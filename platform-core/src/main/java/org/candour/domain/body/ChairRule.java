@@ -41,6 +41,11 @@ public sealed interface ChairRule
   /** Returns the post that must chair for the case, if there is exactly one. */
   Optional<String> post(Facts facts);
 
+  /** Returns the first day after this one on which the chair passes to another post, if it does. */
+  default Optional<LocalDate> nextChangeOfPost(LocalDate day) {
+    return Optional.empty();
+  }
+
   /** Returns the seat whose member always chairs, if there is one. */
   default Optional<Seat> member() {
     return Optional.empty();

@@ -2,9 +2,11 @@ package org.candour.domain.body;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Vocabulary;
 import org.candour.domain.rule.RuleDescription;
@@ -22,6 +24,13 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
     Chair first = chair.chair(facts, day, register, aside);
     Chair second = vice.chair(facts, day, register, aside);
     return first.withVice(second);
+  }
+
+  @Override
+  public Optional<LocalDate> nextChangeOfPost(LocalDate day) {
+    return Stream.of(chair, vice)
+        .flatMap(rule -> rule.nextChangeOfPost(day).stream())
+        .min(Comparator.naturalOrder());
   }
 
   @Override

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Register;
-import org.candour.domain.body.Seat;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Constitution;
@@ -64,7 +63,9 @@ public record AccessProfile(
       for (Constitution constitution : framework.bodies().values()) {
         new SeatResolver(register, constitution.body(), ownAppointments)
             .carriedBy(person, day)
-            .forEach(seat -> parties.add(code(constitution, seat, framework)));
+            .forEach(
+                seat ->
+                    parties.add(Parties.member(constitution.body(), seat, framework.version())));
         Body body = constitution.body();
         if (body.isChairedThrough(ownAppointments.heldBy(person, day))) {
           parties.add(Parties.chair(body.id(), framework.version()));
@@ -72,12 +73,5 @@ public record AccessProfile(
       }
     }
     return new AccessProfile(person, day, authority.partnershipWidePost(person), parties);
-  }
-
-  /** An unconditional seat uses the code of the whole body. */
-  private static String code(Constitution constitution, Seat seat, Framework framework) {
-    return seat.onlyWhen().isEmpty()
-        ? Parties.body(constitution.body().id(), framework.version())
-        : Parties.seat(constitution.body().id(), seat.id(), framework.version());
   }
 }

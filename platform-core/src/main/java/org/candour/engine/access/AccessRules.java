@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
-import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -124,6 +126,31 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     return new Parties(List.copyOf(all.values()), listed, record.excluded().keySet());
   }
 
+  /** Takes the snapshot of the case's access, given its parties. */
+  public AccessSnapshot snapshot(Parties parties) {
+    AccessRecord record = AccessRecord.of(caseFile.journal());
+    boolean blind = CaseVisibilityFilter.hasPendingBlindSteps(whole);
+    Map<String, AccessSnapshot.Codes> readers = new TreeMap<>();
+    parties.readers().forEach((review, all) -> readers.put(review, AccessSnapshot.Codes.of(all)));
+    Map<String, Set<String>> declared = new TreeMap<>();
+    record.declared().forEach((person, made) -> declared.put(person.value(), new TreeSet<>(made)));
+    return new AccessSnapshot(
+        AccessSnapshot.Codes.of(parties.all()),
+        readers,
+        ids(parties.excluded().stream()),
+        ids(record.blind().keySet().stream()),
+        new AccessSnapshot.Declarations(
+            declared,
+            ids(OutstandingDeclarations.conflictsEnded(caseFile)),
+            whole.matter().isEmpty()),
+        new PlanReaders(caseFile, whole).snapshot(),
+        blind);
+  }
+
+  private static Set<String> ids(Stream<PersonId> people) {
+    return people.map(PersonId::value).collect(Collectors.toCollection(TreeSet::new));
+  }
+
   /** The reviews that a person outside the business unit reads in full. */
   Set<String> reviewsReadBy(AccessProfile profile) {
     AccessRecord record = AccessRecord.of(caseFile.journal());
@@ -218,14 +245,9 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   private Stream<Party> parties(Involvement concern, AgencyParties agencies) {
     Owner owner = concern.owner();
     if (owner instanceof Owner.HolderOf holderOf) {
-      Party party = post(holderOf.post(), concern);
-      return new ReviewRoles(caseFile, concern.review())
-          .holdings(holderOf.post()).stream()
-              .map(
-                  holding ->
-                      holding instanceof HoldsReviewRole role
-                          ? new Party(Parties.commission(role), party.why(), Optional.empty())
-                          : party);
+      String why = post(holderOf.post(), concern).why();
+      return Parties.holders(new ReviewRoles(caseFile, concern.review()), holderOf.post())
+          .map(code -> new Party(code, why, Optional.empty()));
     }
     if (owner instanceof Owner.OfAgency ofAgency) {
       return agencies.of(ofAgency.agency(), concern);
@@ -281,13 +303,12 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     Body body = constitution.body();
     String why = body.name() + " " + concern.message();
     return body.seatsFor(whole.facts()).stream()
-        .map(seat -> new Party(code(body, seat, concern.framework()), why, Optional.empty()))
+        .map(
+            seat ->
+                new Party(
+                    Parties.member(body, seat, concern.framework().version()),
+                    why,
+                    Optional.empty()))
         .distinct();
-  }
-
-  private static String code(Body body, Seat seat, Framework framework) {
-    return seat.onlyWhen().isEmpty()
-        ? Parties.body(body.id(), framework.version())
-        : Parties.seat(body.id(), seat.id(), framework.version());
   }
 }

@@ -265,11 +265,15 @@ final class CaseReader {
 
   /** Their duties in a review that can be done or have been, other than an agency's returns. */
   Stream<StepStatus> duties(ReviewStatus review) {
+    return reachedDuties(review).filter(step -> holds(step.step().owner(), review));
+  }
+
+  /** The same for every owner. */
+  static Stream<StepStatus> reachedDuties(ReviewStatus review) {
     return review.steps().stream()
         .filter(
             step -> step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET)
-        .filter(step -> !(step.step().owner() instanceof Owner.ByAgency))
-        .filter(step -> holds(step.step().owner(), review));
+        .filter(step -> !(step.step().owner() instanceof Owner.ByAgency));
   }
 
   /** Whether they have a duty that follows a decision, such as reporting progress to a board. */
@@ -277,7 +281,8 @@ final class CaseReader {
     return assessment.review(reviewId).stream()
         .anyMatch(
             review ->
-                duties(review).anyMatch(duty -> !review.decisionsBefore(duty.step()).isEmpty()));
+                PlanReaders.monitoringDuties(review)
+                    .anyMatch(duty -> holds(duty.step().owner(), review)));
   }
 
   boolean ownsAction(String action) {

@@ -53,7 +53,7 @@ public record CaseVisibilityFilter(
   }
 
   /** Whether any review has a pair of blind steps that is still incomplete. */
-  public static boolean hasPendingBlindSteps(Assessment assessment) {
+  static boolean hasPendingBlindSteps(Assessment assessment) {
     return assessment.reviews().stream().anyMatch(BlindSteps::pendingIn);
   }
 

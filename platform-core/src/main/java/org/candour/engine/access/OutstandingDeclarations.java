@@ -1,7 +1,9 @@
 package org.candour.engine.access;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -37,20 +39,24 @@ public final class OutstandingDeclarations {
     }
     Set<String> declared =
         AccessRecord.of(caseFile.journal()).declared().getOrDefault(person, Set.of());
-    return asked.stream()
-        .filter(declaration -> !declared.contains(declaration.id()))
-        .filter(declaration -> !declaration.orDealtWith() || !dealtWith(person, caseFile))
-        .toList();
+    return among(asked, declared, conflictsEnded(caseFile).anyMatch(person::equals));
   }
 
   /**
-   * The handling of a conflict of interest is in the audit trail, so the person is not asked to
-   * declare that there is none.
+   * Returns the declarations that a person has yet to make.
+   *
+   * @param conflictEnded whether their conflict of interest has been dealt with. That is in the
+   *     audit trail, so they are not asked to declare that there is none
    */
-  private static boolean dealtWith(PersonId person, CaseFile caseFile) {
-    return caseFile
-        .journal()
-        .active(ConflictEnded.class)
-        .anyMatch(ended -> ended.person().equals(person));
+  static List<CaseAccessRules.Declaration> among(
+      Collection<CaseAccessRules.Declaration> asked, Set<String> made, boolean conflictEnded) {
+    return asked.stream()
+        .filter(declaration -> !made.contains(declaration.id()))
+        .filter(declaration -> !declaration.orDealtWith() || !conflictEnded)
+        .toList();
+  }
+
+  static Stream<PersonId> conflictsEnded(CaseFile caseFile) {
+    return caseFile.journal().active(ConflictEnded.class).map(ConflictEnded::person);
   }
 }

@@ -5,9 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ReviewRoles;
 
 /**
  * Whom a case concerns, by codes that also say which parties a person is of ({@link
@@ -19,6 +26,9 @@ import org.candour.domain.tenancy.PersonId;
  * @param excluded from whom it is kept, whatever they are
  */
 public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<PersonId> excluded) {
+  private static final String POST = "post:";
+  private static final String COMMISSION = "commission:";
+
   public Parties {
     all = List.copyOf(all);
     readers = Map.copyOf(readers);
@@ -54,7 +64,7 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
   }
 
   static String post(String post) {
-    return "post:" + post;
+    return POST + post;
   }
 
   /** The code for everyone who had a role at an agency while that alone gave access. */
@@ -98,7 +108,38 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
 
   /** The code for the reviewer who was appointed to one review. */
   static String commission(HoldsReviewRole role) {
-    return "commission:" + role.commission();
+    return COMMISSION + role.commission();
+  }
+
+  /** The codes of those who hold a post in one review. */
+  static Stream<String> holders(ReviewRoles roles, String post) {
+    return roles.holdings(post).stream()
+        .map(holding -> holding instanceof HoldsReviewRole role ? commission(role) : post(post));
+  }
+
+  /** Returns the codes of a review's reviewer. */
+  public static Set<String> reviewers(ReviewRoles roles) {
+    return roles.post().stream()
+        .flatMap(post -> holders(roles, post))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns those of a person's codes that can make them the reviewer of a review. */
+  public static Set<String> ofReviewer(AccessProfile person, Register register) {
+    return person.parties().stream()
+        .filter(
+            code ->
+                code.startsWith(COMMISSION)
+                    || (code.startsWith(POST)
+                        && register.isPerReview(new HoldsPost(code.substring(POST.length())))))
+        .collect(Collectors.toSet());
+  }
+
+  /** The code for the holder of a seat. An unconditional seat uses the code of the whole body. */
+  static String member(Body body, Seat seat, int version) {
+    return seat.onlyWhen().isEmpty()
+        ? body(body.id(), version)
+        : seat(body.id(), seat.id(), version);
   }
 
   static String person(PersonId person) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures;
@@ -175,6 +176,51 @@ public record ReviewSummary(
 
   public Optional<LocalDate> decided() {
     return decision.flatMap(Decision::day);
+  }
+
+  /** Whether it counts as a referral. A follow-on review is part of the referral that led to it. */
+  public boolean countsAsReferral() {
+    return countsAsReview() && !route.followsOn();
+  }
+
+  /** Returns the day on which it met its first time limit, if that was in time. */
+  public Optional<LocalDate> limitMetOn() {
+    return limit
+        .filter(first -> first.onTime().orElse(false))
+        .flatMap(FirstLimit::met)
+        .map(FirstLimit.Met::day);
+  }
+
+  /**
+   * Returns when it missed its first time limit, if it had by a day. A limit is missed once, on the
+   * day after it or on a later referral, however much later the work is done.
+   */
+  public Optional<LocalDate> limitMissedOn(LocalDate day) {
+    return limit
+        .filter(first -> !first.onTime().orElse(true) || first.isOverdue(ended.orElse(day)))
+        .map(first -> first.due().isBefore(received) ? received : first.due().plusDays(1));
+  }
+
+  /** Whether nothing in it is outstanding, so that no later period can count it. */
+  boolean isSettled() {
+    return !isRunning()
+        && actions.stream().noneMatch(ActionSummary::isOpen)
+        && conduct
+            .filter(
+                figures ->
+                    figures.count(ReviewFigures.Concern.OVERDUE)
+                            + figures.count(ReviewFigures.Concern.UNANSWERED)
+                        > 0)
+            .isEmpty();
+  }
+
+  /** Returns the days that can come without an entry: its end, and those of its concerns. */
+  Stream<LocalDate> daysWithoutEntries() {
+    return Stream.concat(
+        ended.stream(),
+        conduct.stream()
+            .flatMap(figures -> figures.concerns().values().stream())
+            .flatMap(List::stream));
   }
 
   public ReviewSummary withReference(String other) {

@@ -1,5 +1,7 @@
 package org.candour.persistence.sql;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import org.candour.application.common.store.AccessScope;
@@ -58,24 +60,38 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
     if (to.everyCase()) {
       return "true";
     }
+    if (to.checked().isPresent()) {
+      return in(column, to.checked().get().keySet(), values);
+    }
     if (to.parties().isEmpty()) {
       return "false";
     }
-    return "(select 1" + partyRows(values) + " and q.case_id = " + column + " limit 1) = 1";
+    return "(select 1"
+        + partyRows("primary", values)
+        + " and q.case_id = "
+        + column
+        + " limit 1) = 1";
   }
 
   /** Returns the condition that the user is a party, as a join. It suits a count of every case. */
   String isParty(String column, List<Object> values) {
     return to.parties().isEmpty()
         ? "false"
-        : column + " in (select q.case_id" + partyRows(values) + ")";
+        : column + " in (select q.case_id" + partyRows("case_party_party", values) + ")";
   }
 
-  private String partyRows(List<Object> values) {
+  private static String in(String expression, Collection<String> any, List<Object> values) {
+    values.addAll(any);
+    return any.isEmpty() ? "false" : expression + " in (" + Sql.placeholders(any) + ")";
+  }
+
+  private String partyRows(String index, List<Object> values) {
     values.add(partnership.value());
     values.addAll(new TreeSet<>(to.parties()));
     values.add(to.day());
-    return " from case_party q where q.partnership = ? and q.party in ("
+    return " from case_party q force index ("
+        + index
+        + ") where q.partnership = ? and q.party in ("
         + Sql.placeholders(to.parties())
         + ") and (q.valid_until is null or q.valid_until >= ?)";
   }
@@ -89,11 +105,18 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
     if (to.everyCase() || to.parties().isEmpty()) {
       return hasAccess(column, values);
     }
+    if (to.checked().isPresent()) {
+      List<String> keys = new ArrayList<>();
+      to.checked()
+          .get()
+          .forEach((id, reviews) -> reviews.forEach(read -> keys.add(id + "/" + read)));
+      return in("concat(" + column + ", '/', " + review + ")", keys, values);
+    }
     values.add(partnership.value());
     values.add(CaseAccessProjection.READS + "%");
     values.addAll(new TreeSet<>(to.parties()));
     values.add(to.day());
-    return "(select 1 from case_party q where q.partnership = ? and q.case_id = "
+    return "(select 1 from case_party q force index (primary) where q.partnership = ? and q.case_id = "
         + column
         // not concat(?, review): MySQL refuses to mix a parameter's collation with the column's
         + " and q.party like ? and substring_index(substring_index(q.party, ':', 2), ':', -1) = "

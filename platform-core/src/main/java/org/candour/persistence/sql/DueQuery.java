@@ -36,6 +36,11 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
   /** Sorting this many rows costs less than a query for each owner. */
   private static final int FEW_ROWS = 300;
 
+  /**
+   * Reading every row of this many cases and bodies costs less than passing over all the others.
+   */
+  private static final int FEW_SUBJECTS = 25;
+
   private static final String ORDER = " order by due_at, subject, line limit ?";
 
   List<DueItem> rows(Sql sql, long before, int maximum) {
@@ -101,12 +106,9 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    String index = filter.responsibleParty().isEmpty() ? "due_moment" : "due_owes";
-    String rows =
-        "select 1 from due force index (" + index + ")" + where(values) + ownerCondition(values);
-    values.add(maximum);
-    return sql.query("select count(*) from (" + rows + " limit ?) m", row -> row.getLong(1), values)
-        .get(0);
+    String index = filter.responsibleParty().isEmpty() ? indexOfAllOwners() : "due_owes";
+    String from = " from due force index (" + index + ")" + where(values) + ownerCondition(values);
+    return sql.countUpTo(from, values, maximum);
   }
 
   /**
@@ -146,7 +148,18 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
   }
 
   private String fromDueDateIndex(List<Object> values) {
-    return "due force index for order by (due_moment)" + where(values);
+    return (hasFewSubjects()
+            ? "due force index (primary)"
+            : "due force index for order by (due_moment)")
+        + where(values);
+  }
+
+  private String indexOfAllOwners() {
+    return hasFewSubjects() ? "primary" : "due_moment";
+  }
+
+  private boolean hasFewSubjects() {
+    return to.checked().filter(subjects -> subjects.size() <= FEW_SUBJECTS).isPresent();
   }
 
   private String fromOwnerIndex(long maximum, List<Object> values) {
@@ -166,7 +179,8 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
 
   private String where(List<Object> values) {
     CaseAccessSql cases = new CaseAccessSql(partnership, to);
-    String open = filterConditions(values) + cases.andOr("due.subject", OF_NO_CASE, values);
+    String ofNoCase = to.checked().isPresent() ? "false" : OF_NO_CASE;
+    String open = filterConditions(values) + cases.andOr("due.subject", ofNoCase, values);
     if (to.everyCase()
         || filter.responsibleParty().filter(to.responsibleParty()::containsAll).isPresent()) {
       return open;
@@ -182,7 +196,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
         + " or "
         + cases.reads("due.subject", "due.review", values)
         + " or "
-        + OF_NO_CASE
+        + ofNoCase
         + ")";
   }
 

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,20 @@ public record Sql(Connection connection) {
     } catch (SQLException e) {
       throw new SqlFailureException(e);
     }
+  }
+
+  /**
+   * Counts rows, stopping at a maximum. Counting a limited subquery instead would copy the rows to
+   * a temporary table.
+   *
+   * @param from the FROM and WHERE clauses
+   */
+  long countUpTo(String from, List<Object> values, long maximum) {
+    return query(
+            "select 1" + from + " limit ?",
+            row -> true,
+            Stream.concat(values.stream(), Stream.of(maximum)).toList())
+        .size();
   }
 
   /** Returns the number of rows matched, including those left unchanged. */

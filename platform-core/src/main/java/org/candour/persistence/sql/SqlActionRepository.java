@@ -32,6 +32,13 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
           .map(SqlActionRepository::code)
           .collect(Collectors.joining("', '", "state in ('", "')"));
 
+  /** The width of the column {@code entries}. */
+  private static final int MAX_ENTRIES_LENGTH = 1_000;
+
+  private static final String SELECT = "select a.*, a.review, a.version, a.entries, c.reference, ";
+  private static final String CASE =
+      " straight_join review_case c on c.partnership = a.partnership and c.id = a.case_id";
+
   @Override
   public void replace(PartnershipId partnership, String caseId, List<ActionRow> rows) {
     sql.update(
@@ -39,7 +46,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
         partnership.value(),
         caseId);
     sql.insert(
-        "case_action (partnership, case_id, action, kind, agency, person, last_day, state)",
+        "case_action (partnership, case_id, action, kind, agency, person, last_day, state, review, version, entries)",
         rows.stream()
             .map(
                 row ->
@@ -51,9 +58,32 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
                         row.agency(),
                         row.person().map(PersonId::value).orElse(""),
                         row.by(),
-                        code(row.state())))
+                        code(row.state()),
+                        row.source().map(ActionRow.Source::review).orElse(""),
+                        row.source().map(ActionRow.Source::framework).orElse(0),
+                        entries(row)))
             .toList(),
         "");
+  }
+
+  private static String entries(ActionRow row) {
+    String all =
+        row.source().stream()
+            .flatMap(source -> source.entries().stream())
+            .map(String::valueOf)
+            .collect(Collectors.joining(","));
+    return all.length() <= MAX_ENTRIES_LENGTH ? all : "";
+  }
+
+  private static Optional<ActionRow.Source> source(ResultSet row) throws SQLException {
+    String entries = row.getString("entries");
+    return entries.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ActionRow.Source(
+                row.getString("review"),
+                row.getInt("version"),
+                Stream.of(entries.split(",")).map(Long::valueOf).toList()));
   }
 
   @Override
@@ -63,16 +93,48 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
     String assigned = assignedToCaller(scope, values);
     values.add(partnership.value());
     return sql.query(
-        "select a.*, c.reference, "
+        SELECT
             + assigned
-            + " as theirs from case_action a join review_case c"
-            + " on c.partnership = a.partnership and c.id = a.case_id where a.partnership = ? and "
+            + " as theirs from case_action a force index (case_action_state)"
+            + CASE
+            + " where a.partnership = ? and "
             + matches(filter, scope, values)
             + visibilityCondition(partnership, scope, values)
             + " order by a.last_day, a.case_id, a.action limit "
             + MOST,
         SqlActionRepository::row,
         values);
+  }
+
+  @Override
+  public List<ActionItem> owned(PartnershipId partnership, ActionAccessScope scope, int maximum) {
+    if (scope.agencies().isEmpty()) {
+      return List.of();
+    }
+    List<Object> values = new ArrayList<>();
+    String assigned = assignedToCaller(scope, values);
+    values.add(partnership.value());
+    return sql.query(
+        SELECT
+            + assigned
+            + " as theirs from case_action a force index (case_action_owner)"
+            + CASE
+            + " where a.partnership = ? and ("
+            + ownedByCaller(scope, values)
+            + ") limit "
+            + maximum,
+        SqlActionRepository::row,
+        values);
+  }
+
+  private static String ownedByCaller(ActionAccessScope scope, List<Object> values) {
+    String text =
+        in("a.agency", scope.answers(), values)
+            + " or "
+            + in("a.agency", scope.agencies(), values)
+            + " and a.person = ?";
+    values.add(scope.person().value());
+    return text;
   }
 
   private static String matches(ActionFilter filter, ActionAccessScope scope, List<Object> values) {
@@ -116,12 +178,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   private static String visibilityCondition(
       PartnershipId partnership, ActionAccessScope scope, List<Object> values) {
     List<Object> own = new ArrayList<>();
-    String others =
-        in("a.agency", scope.answers(), own)
-            + " or "
-            + in("a.agency", scope.agencies(), own)
-            + " and a.person = ?";
-    own.add(scope.person().value());
+    String others = ownedByCaller(scope, own);
     String text =
         new CaseAccessSql(
                 partnership,
@@ -151,10 +208,11 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   }
 
   private static ActionItem row(ResultSet row) throws SQLException {
-    return new ActionItem(row.getString("reference"), action(row), row.getBoolean("theirs"));
+    return new ActionItem(
+        row.getString("reference"), action(row, source(row)), row.getBoolean("theirs"));
   }
 
-  static ActionRow action(ResultSet row) throws SQLException {
+  static ActionRow action(ResultSet row, Optional<ActionRow.Source> source) throws SQLException {
     return new ActionRow(
         row.getString("case_id"),
         row.getString("action"),
@@ -162,6 +220,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
         row.getString("agency"),
         Optional.of(row.getString("person")).filter(id -> !id.isEmpty()).map(PersonId::new),
         row.getObject("last_day", java.time.LocalDate.class),
-        State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)));
+        State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)),
+        source);
   }
 }

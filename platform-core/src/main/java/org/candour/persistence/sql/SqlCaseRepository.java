@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,11 +53,15 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
           + "), access_digest = ?, due_digest = ?, reviews_digest = ?, tasks_digest = ?, derived = "
           + DIGESTS_VALID
           + ", kind = ?, status = ?, next_due_at = ?, updated_at = ?, tag = ?, tasks_tag = tag,"
-          + " reckoned_by = ?, about = ?, changed = null where partnership = ? and id = ?";
+          + " reckoned_by = ?, about = ?, changed = null,"
+          + " listing_tag = tag, listing = ?, projected_until = ? where partnership = ? and id = ?";
 
   private static String ifChanged(String digest, int bit) {
     return " + if(derived = " + DIGESTS_VALID + " and " + digest + " = ?, 0, " + bit + ")";
   }
+
+  /** How many more ids are read than wanted, so that a second batch is seldom needed. */
+  private static final int SPARE = 20;
 
   @Override
   public long nextReference(PartnershipId partnership, int year) {
@@ -75,8 +81,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     sql.update(
         "insert into review_case (partnership, id, reference, opened_at, kind, status, next_due_at,"
             + " updated_at, tag, reckoned_by, about, tasks_tag,"
-            + " access_digest, due_digest, reviews_digest, tasks_digest, derived)"
-            + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, tag, ?, ?, ?, ?, "
+            + " access_digest, due_digest, reviews_digest, tasks_digest, listing, projected_until, listing_tag, derived)"
+            + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, tag, ?, ?, ?, ?, ?, ?, tag, "
             + DIGESTS_VALID
             + ")",
         partnership.value(),
@@ -93,7 +99,9 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         digests.access(),
         digests.due(),
         digests.reviews(),
-        digests.tasks());
+        digests.tasks(),
+        ProjectionJson.write(projection.listing()),
+        projection.listing().expires().map(SqlTimestamps::forComparison).orElse(null));
     new SqlCasePartyRepository(sql).add(partnership, row.id(), projection.access());
     new SqlDueDateRepository(sql).add(partnership, row.id(), projection.due());
     new SqlProgressRepository(sql).upsert(partnership, row, projection.progress().reviews());
@@ -107,11 +115,15 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public List<CaseRow> byIds(PartnershipId partnership, Collection<String> ids) {
+    return byIds(sql, partnership, ids);
+  }
+
+  static List<CaseRow> byIds(Sql sql, PartnershipId partnership, Collection<String> ids) {
     List<CaseRow> rows = new ArrayList<>();
     for (List<String> batch : Sql.batches(List.copyOf(ids))) {
       rows.addAll(
           sql.query(
-              "select * from review_case where partnership = ? and id in ("
+              "select * from review_case force index (primary) where partnership = ? and id in ("
                   + Sql.placeholders(batch)
                   + ") order by id",
               SqlCaseRepository::row,
@@ -317,6 +329,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             row.tag().array(),
             row.calendar(),
             row.about().serialise(),
+            ProjectionJson.write(projection.listing()),
+            projection.listing().expires().map(SqlTimestamps::forComparison).orElse(null),
             partnership.value(),
             row.id());
     if ((changed & ACCESS) != 0) {
@@ -370,12 +384,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String fromWhere =
         where(filter, values) + new CaseAccessSql(partnership, scope).and("c.id", values);
-    values.add(maximum);
-    return sql.query(
-            "select count(*) from (select 1" + fromWhere + " limit ?) m",
-            row -> row.getLong(1),
-            values)
-        .get(0);
+    return sql.countUpTo(fromWhere, values, maximum);
   }
 
   @Override
@@ -398,6 +407,61 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             + " order by c.id desc limit ?",
         SqlCaseRepository::row,
         values);
+  }
+
+  @Override
+  public List<CaseRow> newest(PartnershipId partnership, AccessScope scope, int maximum) {
+    if (scope.everyCase()) {
+      return older(partnership, scope, CaseFilter.all(), "", maximum);
+    }
+    List<CaseRow> found = new ArrayList<>();
+    // Matters and conflicts of interest are among a party's cases, so one batch may not be enough.
+    for (List<String> ids = ofParties(partnership, scope, "~", maximum + SPARE);
+        !ids.isEmpty();
+        ids = ofParties(partnership, scope, ids.get(ids.size() - 1), maximum + SPARE)) {
+      List<Object> values = new ArrayList<>(List.of(partnership.value()));
+      values.addAll(ids);
+      found.addAll(
+          sql.query(
+              "select c.* from review_case c force index (primary) where c.partnership = ? and not c.matter and c.id in ("
+                  + Sql.placeholders(ids)
+                  + ") and "
+                  + new CaseAccessSql(partnership, scope).notExcluded("c.id", values)
+                  + " order by c.id desc",
+              SqlCaseRepository::row,
+              values));
+      if (found.size() >= maximum || ids.size() < maximum + SPARE) {
+        break;
+      }
+    }
+    return found.stream().limit(maximum).toList();
+  }
+
+  /** Merges one index range for each of the scope's parties. */
+  private List<String> ofParties(
+      PartnershipId partnership, AccessScope scope, String before, int maximum) {
+    if (scope.parties().isEmpty()) {
+      return List.of();
+    }
+    List<Object> values = new ArrayList<>();
+    scope
+        .parties()
+        .forEach(
+            party ->
+                values.addAll(List.of(partnership.value(), party, before, scope.day(), maximum)));
+    String range =
+        "(select case_id from case_party force index (case_party_party) where partnership = ? and party = ?"
+            + " and case_id < ? and (valid_until is null or valid_until >= ?) order by case_id desc limit ?)";
+    return sql
+        .query(
+            String.join(" union all ", Collections.nCopies(scope.parties().size(), range)),
+            row -> row.getString(1),
+            values)
+        .stream()
+        .distinct()
+        .sorted(Comparator.reverseOrder())
+        .limit(maximum)
+        .toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.candour.persistence.sql;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.store.ConfirmationRepository;
 import org.candour.application.common.store.UnconfirmedAttendanceRow;
@@ -35,19 +36,41 @@ public record SqlConfirmationRepository(Sql sql) implements ConfirmationReposito
 
   @Override
   public List<UnconfirmedAttendanceRow> of(
-      PartnershipId partnership, PersonId person, boolean confirms, Instant since, int maximum) {
-    return sql.query(
-        "select case_id, place, max(recorded_at) as at_moment, max(waits) as it_waits from"
-            + " to_confirm where partnership = ? and (person = ? or (? and waits)) and recorded_at"
-            + " >= ? group by case_id, place order by at_moment desc, case_id, place desc limit "
-            + maximum,
-        row ->
-            new UnconfirmedAttendanceRow(
-                row.getString("case_id"),
-                person,
-                row.getLong("place"),
-                SqlTimestamps.read(row, "at_moment").orElseThrow(),
-                row.getBoolean("it_waits")),
-        List.of(partnership.value(), person.value(), confirms, SqlTimestamps.forComparison(since)));
+      PartnershipId partnership,
+      PersonId person,
+      boolean confirms,
+      Instant waitingSince,
+      Instant othersSince) {
+    String select =
+        "select case_id, place, recorded_at, waits from to_confirm force index (%s) where partnership = ? and recorded_at >= ? and ";
+    // The attendees' rows for one entry differ only in the person.
+    return sql
+        .query(
+            select.formatted("to_confirm_waits")
+                + "waits = true and (? or person = ?) union all "
+                + select.formatted("to_confirm_person")
+                + "person = ? and not waits",
+            row ->
+                new UnconfirmedAttendanceRow(
+                    row.getString("case_id"),
+                    person,
+                    row.getLong("place"),
+                    SqlTimestamps.read(row, "recorded_at").orElseThrow(),
+                    row.getBoolean("waits")),
+            List.of(
+                partnership.value(),
+                SqlTimestamps.forComparison(waitingSince),
+                confirms,
+                person.value(),
+                partnership.value(),
+                SqlTimestamps.forComparison(othersSince),
+                person.value()))
+        .stream()
+        .distinct()
+        .sorted(
+            Comparator.comparing(UnconfirmedAttendanceRow::at, Comparator.reverseOrder())
+                .thenComparing(UnconfirmedAttendanceRow::caseId)
+                .thenComparing(UnconfirmedAttendanceRow::sequence, Comparator.reverseOrder()))
+        .toList();
   }
 }

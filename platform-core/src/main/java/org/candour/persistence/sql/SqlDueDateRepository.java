@@ -110,6 +110,14 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
   }
 
   @Override
+  public List<String> cases(PartnershipId partnership, int maximum) {
+    return sql.query(
+        "select id from review_case where partnership = ? and next_due_at is not null limit ?",
+        row -> row.getString(1),
+        List.of(partnership.value(), maximum));
+  }
+
+  @Override
   public long count(PartnershipId partnership, AccessScope scope, DueFilter filter) {
     return new DueQuery(partnership, scope, filter).count(sql);
   }

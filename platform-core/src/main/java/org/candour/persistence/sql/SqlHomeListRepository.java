@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.HomeListRepository;
+import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
@@ -49,7 +50,8 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
               "state = 'open' and (select 1 from draft_revision r where r.partnership = d.partnership"
                   + " and r.draft = d.id and r.kind = 'sent' limit 1) = 1");
       case DISCLOSURE_TASKS -> new Probe("disclosure_task", "person in ('', ?)");
-      case OPEN_ACTIONS -> new Probe("case_action", SqlActionRepository.OPEN);
+      case OPEN_ACTIONS ->
+          new Probe("case_action force index (case_action_state)", SqlActionRepository.OPEN);
       case IMPORTED_HISTORY -> new Probe("past_review", "true");
       case MINUTES -> new Probe("minutes_turn", "person = ?");
       case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");

@@ -10,8 +10,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.JournalRepository;
 import org.candour.application.common.store.StoredEntry;
@@ -105,6 +107,45 @@ public final class SqlJournalRepository implements JournalRepository {
             VALUES + "subject in (" + Sql.placeholders(subjects) + ") order by subject, place, id",
             SqlJournalRepository::value,
             keys(partnership, subjects));
+  }
+
+  @Override
+  public List<StoredEntry> casesAt(PartnershipId partnership, Map<String, Set<Long>> sequences) {
+    return at(
+        partnership,
+        sequences,
+        ENTRY_COLUMNS.replace("s.kind", "'case'")
+            + " from journal_entry e force index (primary) where partnership = ? and ",
+        SqlJournalRepository::entry);
+  }
+
+  @Override
+  public List<StoredValue> valuesAt(PartnershipId partnership, Map<String, Set<Long>> sequences) {
+    return at(
+        partnership,
+        sequences,
+        VALUES.replace(" where", " force index (primary) where"),
+        SqlJournalRepository::value);
+  }
+
+  private <T> List<T> at(
+      PartnershipId partnership,
+      Map<String, Set<Long>> sequences,
+      String select,
+      Sql.RowMapper<T> mapper) {
+    List<T> rows = new ArrayList<>();
+    for (List<String> subjects : Sql.batches(List.copyOf(sequences.keySet()))) {
+      List<Object> values = new ArrayList<>(List.of(partnership.value()));
+      StringJoiner any = new StringJoiner(" or ", "(", ")");
+      for (String subject : subjects) {
+        Set<Long> places = Objects.requireNonNull(sequences.get(subject));
+        any.add("subject = ? and place in (" + Sql.placeholders(places) + ")");
+        values.add(subject);
+        values.addAll(places);
+      }
+      rows.addAll(sql.query(select + any + " order by subject, place", mapper, values));
+    }
+    return rows;
   }
 
   @Override

@@ -105,6 +105,16 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
   }
 
   @Override
+  public boolean hasShared(PartnershipId partnership) {
+    return sql.query(
+            "select exists (select 1 from learning_request where partnership = ?)"
+                + " or exists (select 1 from finding where partnership = ? and shared = true)",
+            row -> row.getBoolean(1),
+            List.of(partnership.value(), partnership.value()))
+        .get(0);
+  }
+
+  @Override
   public List<CaseRow> casesAwaiting(PartnershipId partnership, Set<String> agencies) {
     return agencies.isEmpty()
         ? List.of()

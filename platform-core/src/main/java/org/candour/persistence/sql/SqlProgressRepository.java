@@ -4,7 +4,6 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
@@ -23,7 +22,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
  */
 public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   static final String CASE_OF_ROW =
-      " join review_case c on c.partnership = r.partnership and c.id = r.subject";
+      " straight_join review_case c on c.partnership = r.partnership and c.id = r.subject";
 
   @Override
   public void replaceReviews(
@@ -68,31 +67,37 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   @Override
   public List<ReviewItem> ofCases(
       PartnershipId partnership, AccessScope scope, List<String> caseIds) {
-    return caseIds.isEmpty()
-        ? List.of()
-        : reviews(
-            new Range(
-                partnership,
-                scope,
-                "primary",
-                "r.subject in (" + Sql.placeholders(caseIds) + ")",
-                caseIds),
-            "r.subject, r.review",
-            Integer.MAX_VALUE);
+    if (caseIds.isEmpty()) {
+      return List.of();
+    }
+    Range range =
+        new Range(
+            partnership,
+            scope,
+            "primary",
+            "r.subject in (" + Sql.placeholders(caseIds) + ")",
+            caseIds);
+    return first(range, "r.subject, r.review", Integer.MAX_VALUE);
   }
 
   @Override
   public List<ReviewItem> mostUrgent(
-      PartnershipId partnership,
-      AccessScope scope,
-      List<ReviewProgressRow.Phase> phases,
-      int maximum) {
-    String order = "r.urgent_at, r.subject, r.review";
-    List<Object> values = new ArrayList<>();
-    StringJoiner rows = new StringJoiner(") union all (", "(", ")");
-    phases.forEach(
-        phase -> rows.add(inPhase(partnership, scope, phase).first(order, maximum, values)));
-    return withCases(rows.toString(), order, values);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, int maximum) {
+    return first(inPhase(partnership, scope, phase), "r.urgent_at, r.subject, r.review", maximum);
+  }
+
+  @Override
+  public List<String> casesIn(
+      PartnershipId partnership, List<ReviewProgressRow.Phase> phases, int maximum) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    phases.forEach(phase -> values.add(ProgressColumns.code(phase)));
+    values.add(maximum);
+    return sql.query(
+        "select subject from review_progress force index (review_progress_urgency) where partnership = ? and phase in ("
+            + Sql.placeholders(phases)
+            + ") limit ?",
+        row -> row.getString(1),
+        values);
   }
 
   @Override
@@ -120,7 +125,6 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       long mostPassed,
       int mostEnding) {
     String index = "review_progress_clock";
-    String order = "r.clock_due_at, r.subject, r.review";
     Timestamp from = SqlTimestamps.forComparison(now);
     Range passed = new Range(partnership, scope, index, "r.clock_due_at <= ?", List.of(from));
     Range ending =
@@ -130,27 +134,9 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             index,
             "r.clock_due_at > ? and r.clock_due_at <= ?",
             List.of(from, SqlTimestamps.forComparison(until)));
-    List<Object> values = new ArrayList<>();
-    // The outer joins keep the count when no clock is ending.
-    List<ReviewClocks> rows =
-        sql.query(
-            "select n.total, r.*, c.* from ("
-                + passed.count(mostPassed, values)
-                + ") n left join ("
-                + ending.first(order, mostEnding, values)
-                + ") r on true left"
-                + CASE_OF_ROW
-                + " order by "
-                + order,
-            row ->
-                new ReviewClocks(
-                    row.getLong("total"),
-                    row.getString("id") == null
-                        ? List.of()
-                        : List.of(ProgressColumns.reviewItem(row))),
-            values);
     return new ReviewClocks(
-        rows.get(0).passed(), rows.stream().flatMap(row -> row.ending().stream()).toList());
+        countUpTo(passed, mostPassed),
+        first(ending, "r.clock_due_at, r.subject, r.review", mostEnding));
   }
 
   /** A range of one index, limited to the reviews that a person reads in full. */
@@ -160,28 +146,15 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       String index,
       String condition,
       List<?> parameters) {
-    String first(String order, int maximum, List<Object> values) {
-      String from = from(values);
-      values.add(maximum);
-      return "select r.*, r.national_due, r.returns_outside"
-          + from
-          + " order by "
-          + order
-          + " limit ?";
-    }
 
-    String count(long maximum, List<Object> values) {
-      String from = from(values);
-      values.add(maximum);
-      return "select count(*) as total from (select 1" + from + " limit ?) m";
-    }
-
-    private String from(List<Object> values) {
+    String from(String join, List<Object> values) {
       values.add(partnership.value());
       values.addAll(parameters);
       return " from review_progress r force index ("
           + index
-          + ") where r.partnership = ? and "
+          + ")"
+          + join
+          + " where r.partnership = ? and "
           + condition
           + readable(partnership, to, values);
     }
@@ -195,21 +168,23 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
         + access.notExcluded("r.subject", values);
   }
 
-  private List<ReviewItem> reviews(Range range, String order, int maximum) {
+  private List<ReviewItem> first(Range range, String order, int maximum) {
     List<Object> values = new ArrayList<>();
-    return withCases(range.first(order, maximum, values), order, values);
-  }
-
-  private List<ReviewItem> withCases(String rows, String order, List<Object> values) {
+    String from = range.from(CASE_OF_ROW, values);
+    values.add(maximum);
     return sql.query(
-        "select r.*, c.* from (" + rows + ") r" + CASE_OF_ROW + " order by " + order,
+        "select r.*, r.national_due, r.returns_outside, c.*"
+            + from
+            + " order by "
+            + order
+            + " limit ?",
         ProgressColumns::reviewItem,
         values);
   }
 
   private long countUpTo(Range range, long maximum) {
     List<Object> values = new ArrayList<>();
-    return sql.query(range.count(maximum, values), row -> row.getLong(1), values).get(0);
+    return sql.countUpTo(range.from("", values), values, maximum);
   }
 
   @Override

@@ -83,7 +83,7 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
         "select * from case_action where partnership = ? and last_day < ? and "
             + SqlActionRepository.OPEN
             + " order by last_day, case_id, action",
-        SqlActionRepository::action,
+        row -> SqlActionRepository.action(row, Optional.empty()),
         List.of(partnership.value(), before));
   }
 

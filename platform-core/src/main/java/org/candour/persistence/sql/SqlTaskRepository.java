@@ -3,14 +3,17 @@ package org.candour.persistence.sql;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.progress.OpenTaskItem;
@@ -25,18 +28,29 @@ import org.candour.persistence.jpa.SqlTimestamps;
  */
 public record SqlTaskRepository(Sql sql) implements TaskRepository {
 
+  private static final String OF_OWNER =
+      " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
+
   /** A star leaves out the invisible columns. */
   static final String SELECT =
       "select r.*, r.purpose, r.owner_name, r.rule, r.available_from, r.queued, r.followers";
 
-  private static final String OF_OWNER =
-      " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
-  private static final String BY_CASE = "r.subject, r.priority";
+  private static final Comparator<Row> IN_CASE_ORDER =
+      Comparator.comparing(Row::caseId).thenComparingInt(row -> row.task().rank().position());
+
+  private static final Comparator<Row> SOONEST =
+      Comparator.comparing((Row row) -> row.task().dueBefore().orElse(Instant.MAX))
+          .thenComparing(Row::caseId)
+          .thenComparing(row -> row.task().review())
+          .thenComparing(row -> row.task().step())
+          .thenComparing(row -> row.task().owner().code());
 
   /**
    * The order of an owner's index range. It has no ties, so pages neither overlap nor skip a task.
    */
   private static final String BY_DATE = "r.due_at, r.subject, r.review, r.step";
+
+  private record Row(String caseId, Task task) {}
 
   /** A part of a WHERE clause, with its parameters. */
   private record Condition(String text, List<Object> values) {
@@ -151,9 +165,9 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
-  public List<OpenTaskItem> dated(
+  public Found dated(
       PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, int maximum) {
-    return own(partnership, scope, due(dates, now), BY_DATE, BY_DATE + ", r.owes", maximum);
+    return own(partnership, scope, due(dates, now), BY_DATE, SOONEST, maximum);
   }
 
   @Override
@@ -163,8 +177,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    return count(
-        ofAnyOwner(partnership, scope, due(dates, now).ownedBy(scope), values), maximum, values);
+    return sql.countUpTo(
+        ofAnyOwner(partnership, scope, due(dates, now).ownedBy(scope), values), values, maximum);
   }
 
   private static Condition due(DueFilter dates, Instant now) {
@@ -179,11 +193,11 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
-  public List<OpenTaskItem> undated(
+  public Found undated(
       PartnershipId partnership, AccessScope scope, boolean own, Instant now, int maximum) {
     Condition undated = Condition.current(now).and("r.due_at is null");
     if (own || !scope.everyCase()) {
-      return own(partnership, scope, undated, "r.subject", BY_CASE, maximum);
+      return own(partnership, scope, undated, "r.subject", IN_CASE_ORDER, maximum);
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
@@ -191,8 +205,9 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
             + " from open_task r where r.partnership = ?"
             + undated.in(partnership, scope, values)
             + " order by r.subject limit ?";
-    values.add(maximum);
-    return withCases(rows, BY_CASE, maximum, values);
+    values.add(Math.max(maximum, COUNT_CAP + 1));
+    List<Row> found = rows(rows, values);
+    return new Found(withCases(partnership, found, IN_CASE_ORDER, maximum), found.size());
   }
 
   @Override
@@ -204,13 +219,14 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       int maximum) {
     Object[] codes = kinds.stream().map(ProgressColumns::code).toArray();
     return own(
-        partnership,
-        scope,
-        Condition.current(now)
-            .and("r.purpose in (" + Sql.placeholders(Arrays.asList(codes)) + ")", codes),
-        BY_DATE,
-        "r.due_at is null, " + BY_DATE,
-        maximum);
+            partnership,
+            scope,
+            Condition.current(now)
+                .and("r.purpose in (" + Sql.placeholders(Arrays.asList(codes)) + ")", codes),
+            BY_DATE,
+            SOONEST,
+            maximum)
+        .first();
   }
 
   @Override
@@ -225,7 +241,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
             + new CaseAccessSql(partnership, scope).and("r.subject", values)
             + " order by r.subject limit ?";
     values.add(maximum);
-    return withCases(rows, BY_CASE, maximum, values);
+    return withCases(partnership, rows(rows, values), IN_CASE_ORDER, maximum);
   }
 
   @Override
@@ -233,19 +249,12 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       PartnershipId partnership, AccessScope scope, Instant now, long maximum) {
     List<Object> values =
         new ArrayList<>(List.of(partnership.value(), SqlTimestamps.forComparison(now)));
-    return count(
+    return sql.countUpTo(
         " from open_task r force index (open_task_kind) where r.partnership = ?"
             + " and r.kind = 'return' and r.due_at <= ? and not r.target"
             + SqlProgressRepository.readable(partnership, scope, values),
-        maximum,
-        values);
-  }
-
-  private long count(String from, long maximum, List<Object> values) {
-    values.add(maximum);
-    return sql.query(
-            "select count(*) from (select 1" + from + " limit ?) m", row -> row.getLong(1), values)
-        .get(0);
+        values,
+        maximum);
   }
 
   /**
@@ -255,23 +264,23 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
    * @param indexOrder the order within a range. It must omit a column that the condition fixes, or
    *     MySQL sorts the range
    */
-  private List<OpenTaskItem> own(
+  private Found own(
       PartnershipId partnership,
       AccessScope scope,
       Condition condition,
       String indexOrder,
-      String order,
+      Comparator<Row> order,
       int maximum) {
     if (scope.responsibleParty().isEmpty()) {
-      return List.of();
+      return new Found(List.of(), 0);
     }
     Condition owned = condition.ownedBy(scope);
     List<Object> values = new ArrayList<>();
     String any = SELECT + ofAnyOwner(partnership, scope, owned, values) + " limit ?";
-    values.add(maximum);
-    List<OpenTaskItem> few = withCases(any, order, maximum, values);
-    if (few.size() < maximum) {
-      return few;
+    values.add(COUNT_CAP + 1);
+    List<Row> few = rows(any, values);
+    if (few.size() <= COUNT_CAP) {
+      return new Found(withCases(partnership, few, order, maximum), few.size());
     }
     values = new ArrayList<>();
     List<String> ranges = new ArrayList<>();
@@ -288,7 +297,9 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
               + " limit ?)");
       values.add(maximum);
     }
-    return withCases(String.join(" union all ", ranges), order, maximum, values);
+    return new Found(
+        withCases(partnership, rows(String.join(" union all ", ranges), values), order, maximum),
+        few.size());
   }
 
   private static String ofAnyOwner(
@@ -302,18 +313,28 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
         + condition.in(partnership, scope, values);
   }
 
-  private List<OpenTaskItem> withCases(
-      String rows, String order, int maximum, List<Object> values) {
-    values.add(maximum);
+  private List<Row> rows(String query, List<Object> values) {
     return sql.query(
-        "select r.*, c.reference, c.about from ("
-            + rows
-            + ") r"
-            + SqlProgressRepository.CASE_OF_ROW
-            + " order by "
-            + order
-            + " limit ?",
-        TaskColumns::item,
-        values);
+        query, row -> new Row(row.getString("subject"), TaskColumns.task(row)), values);
+  }
+
+  /** Returns the first of the tasks, and reads only their cases. */
+  private List<OpenTaskItem> withCases(
+      PartnershipId partnership, List<Row> rows, Comparator<Row> order, int maximum) {
+    List<Row> first = rows.stream().sorted(order).limit(maximum).toList();
+    Map<String, CaseRow> cases =
+        SqlCaseRepository.byIds(
+                sql, partnership, first.stream().map(Row::caseId).distinct().toList())
+            .stream()
+            .collect(Collectors.toMap(CaseRow::id, Function.identity()));
+    return first.stream()
+        .flatMap(
+            row ->
+                Stream.ofNullable(cases.get(row.caseId()))
+                    .map(
+                        inCase ->
+                            new OpenTaskItem(
+                                inCase.id(), inCase.reference(), inCase.about(), row.task())))
+        .toList();
   }
 }

@@ -53,15 +53,6 @@ record LearningItemReader(RequestContext request) {
     return items;
   }
 
-  /** Whether any case or matter has one for the caller. It stops at the first. */
-  boolean hasAny() {
-    return casesWithFindings(scope()).stream()
-        .anyMatch(
-            row ->
-                of(row, request.data().cases().load(row, request.now()).caseFile()).stream()
-                    .anyMatch(item -> !item.text().isEmpty()));
-  }
-
   private AccessScope scope() {
     return AccessScope.of(
         Engine.accessProfile(

@@ -12,6 +12,7 @@ import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.application.messaging.mail.SurveyLinkIssuer;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -41,16 +42,15 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
   }
 
   /**
-   * Whether the user can see any bulletin, learning event, finding or recommendation. It reveals
-   * none, so no access is logged.
+   * Whether the partnership has shared any bulletin, learning event or finding with its agencies.
+   * It reveals none, so no access is logged.
    */
   public boolean hasAny(TenantUser user) {
     return queries
         .read(
             user,
             request ->
-                new SharedLearningReader(request).hasAny()
-                    || new LearningItemReader(request).hasAny())
+                request.tx().repository(LearningRepository.class).hasShared(request.partnership()))
         .orElse(false);
   }
 

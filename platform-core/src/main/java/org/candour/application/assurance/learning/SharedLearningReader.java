@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.reviews.publication.BulletinContent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.Themes;
 import org.candour.engine.Engine;
@@ -41,38 +42,41 @@ final class SharedLearningReader {
         Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 
-  /** Whether any case has one for the caller. It stops at the first. */
-  boolean hasAny() {
-    return request
-        .tx()
-        .repository(LearningRepository.class)
-        .casesWithRequests(request.partnership())
-        .stream()
-        .anyMatch(row -> !of(row).isEmpty());
-  }
-
   List<SharedLearning> of(CaseRow row) {
     LoadedCase loaded = request.data().cases().load(row, request.now());
-    if (loaded.assessment().mistake().isPresent()
-        || RetentionStatus.ended(loaded.journal().entries()).isPresent()) {
+    if (loaded.assessment().mistake().isPresent()) {
       return List.of();
     }
-    LearningJournal whole = new LearningJournal(loaded.journal().entries());
-    LearningJournal visible =
-        new LearningJournal(
-            request
-                .open(row)
-                .map(
-                    opened ->
-                        Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
-                            .journal())
-                .orElse(Journal.of(List.of())));
+    return of(
+        row,
+        loaded.journal().entries(),
+        request
+            .open(row)
+            .map(
+                opened ->
+                    Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
+                        .journal())
+            .orElse(Journal.of(List.of())));
+  }
+
+  /** Returns them as a user who cannot open the case sees them, which needs no assessment. */
+  List<SharedLearning> asRecipient(CaseRow row, List<JournalEntry> journal) {
+    return row.status().equals(JournalWriter.MISTAKE) ? List.of() : of(row, journal, List.of());
+  }
+
+  private List<SharedLearning> of(
+      CaseRow row, List<JournalEntry> journal, List<JournalEntry> seen) {
+    if (RetentionStatus.ended(journal).isPresent()) {
+      return List.of();
+    }
+    LearningJournal whole = new LearningJournal(journal);
+    LearningJournal visible = new LearningJournal(seen);
     List<SharedLearning> items = new ArrayList<>();
     for (Bulletin bulletin : whole.bulletins()) {
       boolean reads =
           visible.bulletin(bulletin.id()).isPresent() && request.reads(row.id(), bulletin.review());
       if (reads || request.caller().role() != PrimaryRole.REVIEWER) {
-        items.add(of(row, loaded, bulletin, reads));
+        items.add(of(row, journal, bulletin, reads));
       }
     }
     for (LearningMeeting meeting : whole.meetings()) {
@@ -85,14 +89,15 @@ final class SharedLearningReader {
     return items;
   }
 
-  private SharedLearning of(CaseRow row, LoadedCase loaded, Bulletin bulletin, boolean reads) {
+  private SharedLearning of(
+      CaseRow row, List<JournalEntry> journal, Bulletin bulletin, boolean reads) {
     return new SharedLearning(
         request.caller(),
         themes(),
         bulletin.id(),
         bulletin.review(),
         Optional.of(row.reference()).filter(reference -> reads),
-        Optional.of(BulletinContent.of(request, row.id(), loaded.journal().entries(), bulletin)),
+        Optional.of(BulletinContent.of(request, row.id(), journal, bulletin)),
         Optional.empty(),
         bulletin.replyBy(),
         bulletin.agencies().stream()

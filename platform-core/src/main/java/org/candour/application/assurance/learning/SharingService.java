@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -20,6 +21,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.learning.LearningRepository;
@@ -49,9 +51,16 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
 
   /** Like {@link #awaiting(TenantUser)}, within an existing request. */
   public static List<SharedLearning> awaiting(RequestContext request) {
-    Set<String> agencies = new SharedLearningReader(request).responsibleFor();
-    return read(request, repository(request).casesAwaiting(request.partnership(), agencies))
-        .stream()
+    SharedLearningReader reader = new SharedLearningReader(request);
+    Set<String> agencies = reader.responsibleFor();
+    List<CaseRow> rows = repository(request).casesAwaiting(request.partnership(), agencies);
+    List<StoredCase> cases = request.data().cases().inBatches(rows);
+    return IntStream.range(0, rows.size())
+        .boxed()
+        .flatMap(
+            index ->
+                reader.asRecipient(rows.get(index), cases.get(index).caseFile().journal()).stream())
+        .sorted(Comparator.comparing(SharedLearning::day).reversed())
         .filter(item -> awaits(item, agencies))
         .toList();
   }

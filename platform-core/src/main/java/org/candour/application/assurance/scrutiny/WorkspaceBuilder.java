@@ -168,7 +168,7 @@ record WorkspaceBuilder(RequestContext request) {
                         Optional.of(LondonTime.lastDay(row.dueBefore())))));
 
     new TaskQuery(request, scope)
-        .undated(true, MAX_TASKS_READ).stream()
+        .undated(true, MAX_TASKS_READ).rows().stream()
             .filter(task -> !underWay.contains(task.reference()))
             .forEach(
                 task ->

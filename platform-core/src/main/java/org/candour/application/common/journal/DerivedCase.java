@@ -1,9 +1,7 @@
 package org.candour.application.common.journal;
 
 import java.util.List;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.progress.CaseProgress;
-import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
@@ -24,11 +22,6 @@ public record DerivedCase(CaseFile caseFile, Assessment assessment, List<Task> t
   /** Returns a copy with the case's final reference, which no task depends on. */
   public DerivedCase withReference(String reference) {
     return new DerivedCase(caseFile, assessment.withReference(reference), tasks);
-  }
-
-  /** Derives the access rows. */
-  public CaseAccessProjection access() {
-    return CaseAccessProjection.of(Engine.parties(caseFile, assessment), Engine.access(caseFile));
   }
 
   /** Derives the rows of the reviews and tasks. */

@@ -9,12 +9,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.StoredNames;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryContent;
@@ -24,10 +26,14 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Engine;
+import org.candour.engine.access.Parties;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.WorkListItem;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.TaskOwner;
 import org.candour.proof.ByteString;
@@ -123,7 +129,13 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
 
   /** Derives a case's rows in the projections, none of which depends on its reference. */
   public static CaseProjection project(DerivedCase derived) {
-    return new CaseProjection(derived.access(), due(derived.assessment()), derived.progress());
+    CaseFile caseFile = derived.caseFile();
+    Parties parties = Engine.parties(caseFile, derived.assessment());
+    return new CaseProjection(
+        CaseAccessProjection.of(parties, Engine.access(caseFile)),
+        due(derived.assessment()),
+        derived.progress(),
+        new ListingProjector(caseFile, derived.assessment()).project(parties));
   }
 
   /** Writes the row of a new case, and what {@link #project} returned for it. */
@@ -132,6 +144,7 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
     CaseRow row =
         row(id, derived.assessment(), projection.due(), head, derived.caseFile().calendar());
     tx.cases().open(partnership, row, projection);
+    writeActionsAndSummary(row, derived);
     return row;
   }
 
@@ -141,6 +154,24 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
     CaseRow row =
         row(id, derived.assessment(), projection.due(), head, derived.caseFile().calendar());
     tx.cases().update(partnership, row, projection);
+    writeActionsAndSummary(row, derived);
+  }
+
+  /**
+   * The home page looks for outdated summaries only among open cases, and counts overdue actions
+   * from theirs. Any other summary can wait until it is read.
+   */
+  private void writeActionsAndSummary(CaseRow row, DerivedCase derived) {
+    Assessment assessment = derived.assessment();
+    new ActionProjector(derived.caseFile(), assessment).write(tx, partnership, row.id());
+    if (!row.status().equals(OPEN)
+        || assessment.plan().actions().stream().anyMatch(action -> action.state().isOpen())) {
+      tx.repository(SummaryRepository.class)
+          .put(
+              partnership,
+              row,
+              new CaseSummariser(derived.caseFile(), assessment).summarise(row.id()));
+    }
   }
 
   private CaseRow row(

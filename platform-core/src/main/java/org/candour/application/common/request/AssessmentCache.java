@@ -8,7 +8,6 @@ import com.github.benmanes.caffeine.cache.stats.StatsCounter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
@@ -27,7 +26,8 @@ public final class AssessmentCache {
   /** A minute less than the five that the manual promises, to allow for a slow request. */
   static final Duration LIFETIME = Duration.ofMinutes(4);
 
-  private static final int MIN_MEGABYTES = 24;
+  /** Room for the cases that people are working on. Lists do not use the cache. */
+  private static final long MAX_BYTES = 24L << 20;
 
   private final StatsCounter counter = new ConcurrentStatsCounter();
   private final BoundedCache<AssessedCase> cases;
@@ -42,7 +42,7 @@ public final class AssessmentCache {
   public record Statistics(long hits, long misses, long evictions, long usedBytes, long maxBytes) {}
 
   AssessmentCache() {
-    this(BoundedCache.shareOfHeap(MIN_MEGABYTES), LIFETIME);
+    this(MAX_BYTES, LIFETIME);
   }
 
   AssessmentCache(long maxBytes, Duration lifetime) {
@@ -59,14 +59,7 @@ public final class AssessmentCache {
 
   /** Returns the case with these inputs, building and keeping it if necessary. */
   AssessedCase get(JournalKey key, CaseInputs inputs, Supplier<List<JournalEntry>> entries) {
-    return get(key, inputs, entries, cases::put);
-  }
 
-  private AssessedCase get(
-      JournalKey key,
-      CaseInputs inputs,
-      Supplier<List<JournalEntry>> entries,
-      BiConsumer<JournalKey, AssessedCase> keep) {
     Optional<AssessedCase> cached = cases.get(key).filter(known -> known.inputs().matches(inputs));
     if (cached.isPresent()) {
       return cached.get();
@@ -74,13 +67,8 @@ public final class AssessmentCache {
     AssessedCase built =
         new AssessedCase(
             key.id(), inputs, entries.get(), counter, grown -> cases.reweigh(key, grown));
-    keep.accept(key, built);
+    cases.put(key, built);
     return built;
-  }
-
-  /** Like {@link #get}, for a case in a list, which is kept only while there is room. */
-  AssessedCase getListed(JournalKey key, CaseInputs inputs, Supplier<List<JournalEntry>> entries) {
-    return get(key, inputs, entries, cases::putIfRoom);
   }
 
   void evict(PartnershipId partnership) {

@@ -13,10 +13,8 @@ final class BoundedCache<V> {
 
   private final Cache<JournalKey, V> cache;
   private final Policy.Eviction<JournalKey, V> eviction;
-  private final ToLongFunction<V> bytes;
 
   BoundedCache(Caffeine<Object, Object> builder, long maxBytes, ToLongFunction<V> bytes) {
-    this.bytes = bytes;
     this.cache =
         builder
             .executor(Runnable::run) // evicts at once, without a thread pool
@@ -41,16 +39,6 @@ final class BoundedCache<V> {
 
   void put(JournalKey key, V value) {
     cache.put(key, value);
-  }
-
-  /**
-   * Adds a key only if that evicts no other. Values that displace each other live long enough to
-   * fill the old generation, and collecting it pauses the whole node.
-   */
-  void putIfRoom(JournalKey key, V value) {
-    if (cache.asMap().containsKey(key) || usedBytes() + bytes.applyAsLong(value) <= maxBytes()) {
-      put(key, value);
-    }
   }
 
   /** Weighs a value again after it has grown, unless it has been removed or replaced. */

@@ -1,15 +1,10 @@
 package org.candour.application.common.request;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.JournalRepository;
-import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
@@ -23,7 +18,10 @@ import org.candour.proof.ByteString;
  * are in the {@link AssessmentCache}.
  */
 final class CaseJournalCache {
-  private final BoundedCache<PartnershipData.StoredJournal> kept = SharedJournalCache.storage();
+  private static final long MAX_BYTES = 36L << 20;
+
+  private final BoundedCache<PartnershipData.StoredJournal> kept =
+      SharedJournalCache.storage(MAX_BYTES);
   private final SharedJournalCache byLastEntry = new SharedJournalCache(kept);
 
   /** Returns a case's journal, without personal values, at least as recent as the given row. */
@@ -41,32 +39,6 @@ final class CaseJournalCache {
   private Optional<PartnershipData.StoredJournal> current(PartnershipId partnership, CaseRow row) {
     return kept.get(new JournalKey(partnership, row.id()))
         .filter(known -> JournalWriter.tag(known.head()).equals(row.tag()));
-  }
-
-  /**
-   * The same for several cases, by id, with one query for those that are not cached. A list does
-   * not displace the cases that users have opened.
-   */
-  Map<String, PartnershipData.StoredJournal> loadAll(
-      PartnershipId partnership, List<CaseRow> rows, JournalRepository journals) {
-    Map<String, PartnershipData.StoredJournal> all = new HashMap<>();
-    for (CaseRow row : rows) {
-      current(partnership, row).ifPresent(known -> all.put(row.id(), known));
-    }
-    List<String> missing =
-        rows.stream().map(CaseRow::id).filter(id -> !all.containsKey(id)).toList();
-    journals.ofAll(partnership, missing).stream()
-        .collect(Collectors.groupingBy(StoredEntry::subject))
-        .forEach(
-            (id, entries) -> {
-              PartnershipData.StoredJournal read =
-                  new PartnershipData.StoredJournal(
-                      JournalReader.withCommitments(JournalSubject.ofCase(id), entries),
-                      entries.get(entries.size() - 1).hash());
-              kept.putIfRoom(new JournalKey(partnership, id), read);
-              all.put(id, read);
-            });
-    return all;
   }
 
   /**

@@ -2,6 +2,7 @@ package org.candour.application.common.request;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,13 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ListingRepository;
+import org.candour.application.common.store.ListingRepository.CaseAndListing;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
@@ -34,6 +39,7 @@ public final class CaseLoader {
   private final PartnershipData data;
   private final Map<String, LoadedCase> cases = new HashMap<>();
 
+  private final Map<String, CaseAndListing> listings = new HashMap<>();
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
   private final AssessmentCache assessments;
@@ -118,6 +124,17 @@ public final class CaseLoader {
   public void markChanged(String caseId) {
     written.add(caseId);
     cases.remove(caseId);
+    listings.remove(caseId);
+  }
+
+  /** Returns the stored listings of those of these cases that exist, reading each only once. */
+  List<CaseAndListing> listings(Collection<String> caseIds) {
+    Set<String> unread = new TreeSet<>(caseIds);
+    unread.removeAll(listings.keySet());
+    tx.repository(ListingRepository.class)
+        .of(partnership, unread)
+        .forEach(found -> listings.put(found.inCase().id(), found));
+    return caseIds.stream().distinct().flatMap(id -> Stream.ofNullable(listings.get(id))).toList();
   }
 
   /**
@@ -127,17 +144,6 @@ public final class CaseLoader {
   public List<StoredCase> inBatches(List<CaseRow> rows) {
     return new BatchedCases(
         rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadBatch);
-  }
-
-  /**
-   * The same for the cases on a page, which are taken from the shared caches and added to them
-   * while they have room. Work on all of a partnership's cases would fill them.
-   */
-  public List<StoredCase> listed(List<CaseRow> rows) {
-    return written.isEmpty() && rows.size() <= BatchedCases.MAX_CASES
-        ? new BatchedCases(
-            rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadCachedBatch)
-        : inBatches(rows);
   }
 
   /** Returns the identifiers of every case and matter, without checking access. */
@@ -187,23 +193,6 @@ public final class CaseLoader {
               entries.getOrDefault(row.id(), List.of()),
               values.getOrDefault(row.id(), List.of()));
       batch.add(new StoredCase(row.reference(), data.asCaseFile(row.id(), journal)));
-    }
-    return batch;
-  }
-
-  private List<StoredCase> loadCachedBatch(List<CaseRow> rows) {
-    Map<String, StoredJournal> journals = cache.loadAll(partnership, rows, tx.journals());
-    Map<String, List<StoredValue>> valuesByCase = valuesOf(rows);
-    List<StoredCase> batch = new ArrayList<>();
-    for (CaseRow row : rows) {
-      StoredJournal sealed = journals.getOrDefault(row.id(), StoredJournal.empty());
-      List<StoredValue> values = valuesByCase.getOrDefault(row.id(), List.of());
-      AssessedCase shared =
-          assessments.getListed(
-              new JournalKey(partnership, row.id()),
-              inputs(sealed.head(), values),
-              () -> JournalReader.withPersonalValues(sealed.entries(), values));
-      batch.add(StoredCase.cached(row.reference(), shared));
     }
     return batch;
   }

@@ -365,6 +365,9 @@ public final class ListRows {
    */
   public record Counts(long openCases, long overdue, long dueThisWeek) {}
 
+  /** A page of dated tasks, with counts that are capped as in {@link Counts}. */
+  public record Tasks(long overdue, long dueThisWeek, Page<WorkRow> due) {}
+
   /** A pending request for access to a case. */
   public record RequestRow(String reference, String name, EventTime asked) {}
 

@@ -53,6 +53,14 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
     return new AccessLog(partnership(), tx, now);
   }
 
+  public CaseListings listings() {
+    return new CaseListings(this);
+  }
+
+  public JournalExcerpts excerpts() {
+    return new JournalExcerpts(partnership(), tx.journals());
+  }
+
   /** Returns the current name of a body, or its id if the framework in force does not define it. */
   public String bodyName(String body) {
     return data.history()

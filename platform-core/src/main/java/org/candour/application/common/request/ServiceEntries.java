@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
@@ -77,5 +78,27 @@ public record ServiceEntries(
     Assessment after = Engine.assess(caseFile, now, now);
     new JournalWriter(partnership, tx, now)
         .updateCase(id, left.head(), new DerivedCase(caseFile, after));
+  }
+
+  /**
+   * Rebuilds the projections of cases that have no new entry, and keeps the time of their last
+   * change.
+   */
+  public void refresh(List<CaseRow> rows) {
+    for (CaseRow row : rows) {
+      if (tx.cases().lock(partnership, row)) { // otherwise a command has just changed it
+        PartnershipData.StoredJournal journal =
+            data.journal(JournalSubject.ofCase(row.id()), row.id());
+        CaseFile caseFile = data.asCaseFile(row.id(), journal);
+        // Another node's clock may be ahead, and the projections must cover every entry.
+        Instant last = journal.entries().get(journal.entries().size() - 1).metadata().recorded();
+        Instant at = last.isAfter(now) ? last : now;
+        new JournalWriter(partnership, tx, row.updatedAt())
+            .updateCase(
+                row.id(),
+                journal.head(),
+                new DerivedCase(caseFile, Engine.assess(caseFile, at, at)));
+      }
+    }
   }
 }

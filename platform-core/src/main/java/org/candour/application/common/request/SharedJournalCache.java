@@ -22,16 +22,11 @@ final class SharedJournalCache {
   private final BoundedCache<PartnershipData.StoredJournal> kept;
 
   SharedJournalCache() {
-    this(storage());
+    this(storage(BoundedCache.shareOfHeap(MIN_MEGABYTES)));
   }
 
   SharedJournalCache(BoundedCache<PartnershipData.StoredJournal> kept) {
     this.kept = kept;
-  }
-
-  /** Creates room for journals, sized for this JVM's heap. */
-  static BoundedCache<PartnershipData.StoredJournal> storage() {
-    return storage(BoundedCache.shareOfHeap(MIN_MEGABYTES));
   }
 
   static BoundedCache<PartnershipData.StoredJournal> storage(long maxBytes) {

@@ -20,6 +20,11 @@ public record VisibleHistory(RequestContext request) {
     return among(repository().withoutText(request.partnership()));
   }
 
+  /** Returns the reviews that have an open action, without text and with only those actions. */
+  public List<PastReview> withOpenActions() {
+    return among(repository().withOpenActions(request.partnership(), Optional.empty()));
+  }
+
   public Optional<PastReview> find(String id) {
     return among(repository().find(request.partnership(), id).stream().toList()).stream()
         .findFirst();

@@ -1,6 +1,10 @@
 package org.candour.application.common.store;
 
 import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.AccessProfile;
@@ -20,6 +24,8 @@ import org.candour.engine.access.AccessProfile;
  * @param responsibleParty the codes under which they owe tasks. Of a review that they do not read
  *     in full, a list shows only these deadlines
  * @param mayBeExcluded false only if this transaction has found that no case excludes them
+ * @param checked the ids of the reviews that they read in full, for each case that they can open,
+ *     if this transaction has already checked every case that the query can meet
  */
 public record AccessScope(
     PersonId person,
@@ -27,7 +33,8 @@ public record AccessScope(
     Set<String> parties,
     LocalDate day,
     Set<String> responsibleParty,
-    boolean mayBeExcluded) {
+    boolean mayBeExcluded,
+    Optional<Map<String, Set<String>>> checked) {
   public AccessScope {
     parties = Set.copyOf(parties);
     responsibleParty = Set.copyOf(responsibleParty);
@@ -35,16 +42,34 @@ public record AccessScope(
 
   /** For a list that shows no deadlines. */
   public AccessScope(PersonId person, boolean everyCase, Set<String> parties, LocalDate day) {
-    this(person, everyCase, parties, day, Set.of(), true);
+    this(person, everyCase, parties, day, Set.of(), true, Optional.empty());
   }
 
   public AccessScope owing(Set<String> codes) {
-    return new AccessScope(person, everyCase, parties, day, codes, mayBeExcluded);
+    return new AccessScope(person, everyCase, parties, day, codes, mayBeExcluded, checked);
   }
 
   /** Lets lists skip their check of each row. Use it only in a transaction that changes no case. */
   public AccessScope excludedFromNoCase() {
-    return new AccessScope(person, everyCase, parties, day, responsibleParty, false);
+    return new AccessScope(person, everyCase, parties, day, responsibleParty, false, checked);
+  }
+
+  /** Limits a list to cases whose access has been checked, so that it need not check each row. */
+  public AccessScope among(Map<String, Set<String>> reviewsRead) {
+    return new AccessScope(
+        person, false, parties, day, responsibleParty, false, Optional.of(Map.copyOf(reviewsRead)));
+  }
+
+  /** Adds journals that every user reads to the cases that have been checked, if any have. */
+  public AccessScope including(List<String> journals) {
+    return checked
+        .map(
+            cases -> {
+              Map<String, Set<String>> all = new HashMap<>(cases);
+              journals.forEach(id -> all.put(id, Set.of("")));
+              return among(all);
+            })
+        .orElse(this);
   }
 
   public static AccessScope of(AccessProfile profile) {

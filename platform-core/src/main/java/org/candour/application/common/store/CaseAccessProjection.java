@@ -40,6 +40,11 @@ public record CaseAccessProjection(
                 .anyMatch(row -> row.until().filter(scope.day()::isAfter).isEmpty()));
   }
 
+  /** Returns the code of the row that makes a party a full reader of a review. */
+  public static String reader(String review, String party) {
+    return READS + review + ":" + party;
+  }
+
   public static CaseAccessProjection of(Parties parties, AccessRecord record) {
     Map<PersonId, Instant> waiting = new java.util.HashMap<>();
     record.waiting().forEach((person, request) -> waiting.put(person, request.asked().start()));
@@ -51,9 +56,7 @@ public record CaseAccessProjection(
         .forEach(
             (review, readers) ->
                 readers.forEach(
-                    party ->
-                        rows.add(
-                            new PartyRow(READS + review + ":" + party.code(), party.until()))));
+                    party -> rows.add(new PartyRow(reader(review, party.code()), party.until()))));
     return new CaseAccessProjection(List.copyOf(rows), parties.excluded(), waiting);
   }
 }

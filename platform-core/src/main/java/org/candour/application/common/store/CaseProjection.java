@@ -4,7 +4,8 @@ import java.util.List;
 import org.candour.application.common.store.progress.CaseProgress;
 
 /** The rows that are derived from a case's journal at every entry, besides its own row. */
-public record CaseProjection(CaseAccessProjection access, List<DueRow> due, CaseProgress progress) {
+public record CaseProjection(
+    CaseAccessProjection access, List<DueRow> due, CaseProgress progress, CaseListing listing) {
   public CaseProjection {
     due = List.copyOf(due);
   }

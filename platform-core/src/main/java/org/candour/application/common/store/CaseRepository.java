@@ -112,4 +112,10 @@ public interface CaseRepository {
    */
   List<CaseRow> older(
       PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int maximum);
+
+  /**
+   * Returns up to {@code maximum} of the cases that a person can open, newest first, visiting no
+   * others.
+   */
+  List<CaseRow> newest(PartnershipId partnership, AccessScope scope, int maximum);
 }

@@ -14,10 +14,16 @@ public interface ConfirmationRepository {
   void replace(PartnershipId partnership, String caseId, List<UnconfirmedAttendanceRow> rows);
 
   /**
-   * Returns up to {@code maximum} of a person's rows since an instant, newest first.
+   * Returns the records that a person has yet to confirm, newest first, without checking access.
    *
-   * @param confirms whether to also include every attendance that is awaiting confirmation
+   * @param confirms whether they may also confirm any record that counts only once it is confirmed
+   * @param waitingSince when the earliest such record to return was made
+   * @param othersSince the same for records that already count
    */
   List<UnconfirmedAttendanceRow> of(
-      PartnershipId partnership, PersonId person, boolean confirms, Instant since, int maximum);
+      PartnershipId partnership,
+      PersonId person,
+      boolean confirms,
+      Instant waitingSince,
+      Instant othersSince);
 }

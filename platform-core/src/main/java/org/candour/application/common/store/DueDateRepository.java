@@ -19,6 +19,9 @@ public interface DueDateRepository {
   /** Returns the deadlines of these bodies' journals, which belong to no case, soonest first. */
   List<DueRow> ofBodies(PartnershipId partnership, List<String> subjects);
 
+  /** Returns up to {@code maximum} of the cases that have a deadline, without checking access. */
+  List<String> cases(PartnershipId partnership, int maximum);
+
   /** Counts the matching deadlines in cases that the caller has access to. */
   long count(PartnershipId partnership, AccessScope scope, DueFilter filter);
 

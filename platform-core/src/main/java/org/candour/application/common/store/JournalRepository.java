@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Stores the append-only journals, one for each subject. The caller computes the hash chain. */
@@ -58,6 +59,12 @@ public interface JournalRepository {
 
   /** Returns the personal values of several subjects. */
   List<StoredValue> valuesOfAll(PartnershipId partnership, Collection<String> subjects);
+
+  /** Returns some entries of several cases, in order, given their sequence numbers by case id. */
+  List<StoredEntry> casesAt(PartnershipId partnership, Map<String, Set<Long>> sequences);
+
+  /** Returns the personal values that were stored with those entries. */
+  List<StoredValue> valuesAt(PartnershipId partnership, Map<String, Set<Long>> sequences);
 
   /** The bytes of personal values of each of these subjects that has any. */
   Map<String, Long> valueSizes(PartnershipId partnership, Collection<String> subjects);

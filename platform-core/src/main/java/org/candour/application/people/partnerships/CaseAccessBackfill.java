@@ -7,13 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.LearningProjector;
 import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ListingRepository;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.progress.CaseProgress;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.TaskRepository;
@@ -173,6 +177,34 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     }
   }
 
+  /**
+   * Projects again the cases that an earlier release wrote last, and those that time has changed.
+   */
+  public void backfillListings(PartnershipId partnership) {
+    String last = "";
+    for (; ; ) {
+      String after = last;
+      List<CaseRow> batch =
+          store.inTransactionWithRetry(tx -> projectListings(partnership, after, tx));
+      if (batch.size() < BATCH_SIZE) {
+        return;
+      }
+      last = batch.get(batch.size() - 1).id();
+    }
+  }
+
+  private List<CaseRow> projectListings(PartnershipId partnership, String after, Store.Tx tx) {
+    tx.repository(HistoryRepository.class).markPeriods(partnership);
+    Instant now = Clocks.now(clock, partnership, tx);
+    List<CaseRow> rows =
+        tx.repository(ListingRepository.class).outdated(partnership, now, after, BATCH_SIZE);
+    if (!rows.isEmpty()) {
+      new ServiceEntries(partnership, tx, new PartnershipData(partnership, tx, cache, now), now)
+          .refresh(rows);
+    }
+    return rows;
+  }
+
   void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {
     if (cases.isEmpty()) {
       return;
@@ -181,7 +213,7 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     for (String id : cases) {
       LoadedCase file = data.cases().load(id, now);
-      tx.parties().replace(partnership, id, file.derived().access());
+      tx.parties().replace(partnership, id, JournalWriter.project(file.derived()).access());
     }
   }
 }

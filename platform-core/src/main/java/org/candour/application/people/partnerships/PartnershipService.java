@@ -75,9 +75,14 @@ public record PartnershipService(QueryRunner queries) {
         .refreshTasks(partnership);
   }
 
-  /** Brings the summaries that charts and reports count up to date. */
+  /**
+   * Brings up to date the listings that lists read, and the summaries that charts and reports
+   * count.
+   */
   public void backfillSummaries(PartnershipId partnership) {
-    new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
-        .backfillSummaries(partnership);
+    CaseAccessBackfill backfill =
+        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    backfill.backfillListings(partnership);
+    backfill.backfillSummaries(partnership);
   }
 }

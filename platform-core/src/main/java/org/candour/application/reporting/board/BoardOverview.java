@@ -59,10 +59,16 @@ public record BoardOverview(
   }
 
   static String coverageOf(Figures figures) {
+    return coverageOf(figures, Optional.empty());
+  }
+
+  /** The same for figures that leave out the oldest reviews, given the first that was imported. */
+  static String coverageOf(Figures figures, Optional<LocalDate> firstImported) {
+    boolean imported =
+        firstImported.filter(day -> !day.isAfter(figures.day())).isPresent()
+            || figures.records().stream().anyMatch(ReviewSummary::imported);
     return "Totals cover the whole partnership"
-        + (figures.records().stream().anyMatch(ReviewSummary::imported)
-            ? ", including its imported history,"
-            : "")
+        + (imported ? ", including its imported history," : "")
         + " and are the same for every reader.";
   }
 }

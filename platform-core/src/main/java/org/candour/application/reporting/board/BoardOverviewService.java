@@ -1,6 +1,7 @@
 package org.candour.application.reporting.board;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -10,6 +11,8 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
@@ -64,7 +67,7 @@ public record BoardOverviewService(QueryRunner queries) {
         user,
         query -> {
           RequestContext request = query.request();
-          ReviewSummaries summaries = new ReviewSummaryQuery(request).read();
+          ReviewSummaries summaries = readFor(request, query.currentYear());
           return themes(
               request,
               summaries,
@@ -72,9 +75,16 @@ public record BoardOverviewService(QueryRunner queries) {
         });
   }
 
+  /** Reads the reviews of a year, and of the earlier ones that its chart of themes covers. */
+  private static ReviewSummaries readFor(RequestContext request, ReportPeriod year) {
+    return new ReviewSummaryQuery(request).readSince(ThemeChart.firstDay(year));
+  }
+
   private static Chart themes(RequestContext request, ReviewSummaries summaries, Figures figures) {
     return new ThemeChart(
-            new ThemeIndex(request), figures, SmallNumbers.forReader(summaries, figures.reviews()))
+            ThemeIndex.since(request, ThemeChart.firstDay(figures.period())),
+            figures,
+            SmallNumbers.forReader(summaries, figures.reviews()))
         .chart();
   }
 
@@ -130,7 +140,11 @@ public record BoardOverviewService(QueryRunner queries) {
   private static BoardOverview overview(RequestContext request, ReportPeriod year) {
     Framework framework = request.caller().framework();
     FigureQuery query = new FigureQuery(request);
-    ReviewSummaries summaries = new ReviewSummaryQuery(request).read();
+    ReviewSummaries summaries = readFor(request, year);
+    SummaryRepository.Extent live =
+        request.tx().repository(SummaryRepository.class).extent(request.partnership());
+    SummaryRepository.Extent imported =
+        request.tx().repository(HistoryRepository.class).extent(request.partnership());
     Figures figures = Figures.of(framework, summaries, year);
     Figures current = Figures.of(framework, summaries, query.currentYear());
     List<ReviewSummary> reviews = current.reviews();
@@ -138,7 +152,13 @@ public record BoardOverviewService(QueryRunner queries) {
     List<WaitingItems.Decision> decisions = items.decisions();
     Quotations quotations = Quotations.forReader(request, summaries);
     LocalDate earliest =
-        reviews.stream().map(ReviewSummary::received).findFirst().orElse(summaries.day());
+        Stream.of(
+                reviews.stream().map(ReviewSummary::received),
+                live.first().stream(),
+                imported.first().stream())
+            .flatMap(Function.identity())
+            .min(Comparator.naturalOrder())
+            .orElse(summaries.day());
     return new BoardOverview(
         request.caller(),
         summaries.day(),
@@ -165,7 +185,7 @@ public record BoardOverviewService(QueryRunner queries) {
         query.totals(figures, List.of(Measure.values())),
         items.hasOpenActions(false),
         items.hasOpenActions(true),
-        BoardOverview.coverageOf(figures),
-        reviews.size() < FEW_REVIEWS && reviews.stream().noneMatch(ReviewSummary::imported));
+        BoardOverview.coverageOf(figures, imported.first()),
+        Math.max(reviews.size(), live.count()) < FEW_REVIEWS && imported.count() == 0);
   }
 }

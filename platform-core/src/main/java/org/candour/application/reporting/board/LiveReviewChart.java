@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.CaseRow;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.FullReviews;
@@ -23,14 +22,11 @@ import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ReviewPhase;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -43,8 +39,6 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
   private static final double DAYS_IN_MONTH = 30.44;
   private static final List<Tone> TONES =
       List.of(Tone.MIST, Tone.SKY, Tone.BLUE, Tone.NAVY, Tone.GREY, Tone.REST, Tone.CREAM);
-
-  private record Phase(String name, LocalDate from) {}
 
   Chart chart() {
     if (new ReviewSummaryQuery(request).isAuditingBlind()) {
@@ -100,7 +94,8 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
   private Chart drawn(String headline, List<CountedRow> open, String counted) {
     List<String> phases = new ArrayList<>(List.of(FIRST_PHASE));
     List<CountedRow> drawn = open.stream().limit(MAX_BARS).toList();
-    Map<String, Assessment> cases = assess(drawn);
+    Map<String, CaseListings.Listed> cases =
+        request.listings().of(drawn.stream().map(row -> row.review().subject()).toList());
     List<StackedBars.Bar> bars = drawn.stream().map(row -> bar(row, cases, phases)).toList();
     String note =
         counted
@@ -161,26 +156,12 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
     return rows.isEmpty() ? "No full reviews" : Plural.count(rows.size(), "full review");
   }
 
-  /** Returns the reviews' cases by id. */
-  private Map<String, Assessment> assess(List<CountedRow> rows) {
-    List<CaseRow> cases =
-        request
-            .tx()
-            .cases()
-            .byIds(
-                request.partnership(), rows.stream().map(row -> row.review().subject()).toList());
-    return request.data().cases().listed(cases).stream()
-        .collect(
-            Collectors.toMap(
-                stored -> stored.caseFile().subject().id(),
-                stored -> stored.assessment(request.now())));
-  }
-
-  private StackedBars.Bar bar(CountedRow row, Map<String, Assessment> cases, List<String> legend) {
-    List<Phase> phases = phases(row, cases);
+  private StackedBars.Bar bar(
+      CountedRow row, Map<String, CaseListings.Listed> cases, List<String> legend) {
+    List<ReviewPhase> phases = phases(row, cases);
     List<StackedBars.Part> parts = new ArrayList<>();
     for (int index = 0; index < phases.size(); index++) {
-      Phase phase = phases.get(index);
+      ReviewPhase phase = phases.get(index);
       double length =
           months(phase.from(), index + 1 < phases.size() ? phases.get(index + 1).from() : today());
       if (length > 0 || index + 1 == phases.size()) {
@@ -208,38 +189,30 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
   }
 
   /** Returns the phases reached since the decision, each from the day that its step opened. */
-  private List<Phase> phases(CountedRow row, Map<String, Assessment> cases) {
+  private List<ReviewPhase> phases(CountedRow row, Map<String, CaseListings.Listed> cases) {
     if (row.review().imported()) {
-      return List.of(new Phase("Phase not recorded", row.day()));
+      return List.of(new ReviewPhase("Phase not recorded", row.day()));
     }
-    List<Phase> phases = new ArrayList<>(List.of(new Phase(FIRST_PHASE, row.day())));
-    Optional<ReviewStatus> review =
-        Optional.ofNullable(cases.get(row.review().subject()))
-            .flatMap(assessment -> assessment.review(row.review().review()));
-    List<Phase> reached =
-        review.stream()
+    List<ReviewPhase> phases = new ArrayList<>(List.of(new ReviewPhase(FIRST_PHASE, row.day())));
+    List<ReviewPhase> reached =
+        Stream.ofNullable(cases.get(row.review().subject()))
             .flatMap(
-                status -> status.steps().stream().flatMap(step -> phaseOf(status, step).stream()))
+                listed ->
+                    listed
+                        .listing()
+                        .phases()
+                        .getOrDefault(row.review().review(), List.of())
+                        .stream())
+            .map(phase -> new ReviewPhase(shortName(phase.name()), phase.from()))
             .filter(phase -> !phase.from().isBefore(row.day()) && !phase.from().isAfter(today()))
-            .sorted(Comparator.comparing(Phase::from))
+            .sorted(Comparator.comparing(ReviewPhase::from))
             .toList();
-    for (Phase phase : reached) {
+    for (ReviewPhase phase : reached) {
       if (!phase.name().equals(phases.get(phases.size() - 1).name())) {
         phases.add(phase);
       }
     }
     return phases;
-  }
-
-  /** Empty if the step has not opened, or names no phase. */
-  private static Optional<Phase> phaseOf(ReviewStatus review, StepStatus status) {
-    if (status.state() == StepStatus.State.WAITS || status.state() == StepStatus.State.NOT_ASKED) {
-      return Optional.empty();
-    }
-    Step step = status.step();
-    return step.labels()
-        .phase()
-        .map(name -> new Phase(shortName(name), review.waitingSince(step, step.owner().code())));
   }
 
   /** A phase is usually named after its review, as in "Full review, drafting". */

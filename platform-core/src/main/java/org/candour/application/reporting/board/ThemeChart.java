@@ -1,5 +1,6 @@
 package org.candour.application.reporting.board;
 
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,17 @@ record ThemeChart(ThemeIndex index, Figures figures, SmallNumbers rule) {
     }
   }
 
+  /** Returns the first day that the chart for a year covers. */
+  static LocalDate firstDay(ReportPeriod year) {
+    return yearsUpTo(year).get(0).first();
+  }
+
+  private static List<ReportPeriod> yearsUpTo(ReportPeriod year) {
+    return List.of(year.previous().previous(), year.previous(), year);
+  }
+
   Chart chart() {
-    ReportPeriod year = figures.period();
-    List<ReportPeriod> years = List.of(year.previous().previous(), year.previous(), year);
+    List<ReportPeriod> years = yearsUpTo(figures.period());
     List<Map<Theme, List<CountedRow>>> found =
         years.stream().map(period -> index.byTheme(period, figures.reviews())).toList();
     List<Line> all =

@@ -1,8 +1,10 @@
 package org.candour.application.reporting.figures;
 
+import java.time.YearMonth;
 import java.util.List;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.time.LondonTime;
@@ -32,6 +34,29 @@ public record FigureQuery(RequestContext request) {
 
   public List<CountedRow> overdueActions() {
     return thisYear(summaries().readToCountOverdueActions()).rows(Measure.ACTIONS_OVERDUE);
+  }
+
+  /**
+   * The figures of this year that a chair's home page shows.
+   *
+   * @param totals the reviews under way, unless the caller is auditing blind
+   */
+  public record Headlines(int onTime, int late, List<Total> totals) {}
+
+  /** Counts them without reading the cases that are settled, of which none is under way. */
+  public Headlines headlines() {
+    ReportPeriod year = currentYear();
+    Figures unsettled = thisYear(summaries().readToCountUnsettled(year.first()));
+    SummaryRepository.Timeliness settled =
+        request
+            .tx()
+            .repository(SummaryRepository.class)
+            .settledTimeliness(
+                request.partnership(), YearMonth.from(year.first()), YearMonth.from(year.last()));
+    return new Headlines(
+        settled.onTime() + unsettled.count(Measure.ON_TIME),
+        settled.late() + unsettled.count(Measure.LATE),
+        totals(unsettled, List.of(Measure.REVIEWS_UNDER_WAY)));
   }
 
   /** Counts measures, leaving out any that would reveal an outcome in the caller's blind sample. */

@@ -17,7 +17,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -69,8 +68,8 @@ public record Figures(
       case DECISIONS ->
           referrals()
               .dated(review -> review.decision().map(made -> made.day().orElse(review.received())));
-      case ON_TIME -> referrals().dated(Figures::limitMetOn);
-      case LATE -> referrals().dated(this::limitMissedOn);
+      case ON_TIME -> referrals().dated(ReviewSummary::limitMetOn);
+      case LATE -> referrals().dated(review -> review.limitMissedOn(day));
       case REVIEWS_UNDER_WAY -> full().atEnd(FullReviews::isUnderWay);
       case REVIEWS_CONCLUDED -> full().dated(FullReviews::concluded);
       case REVIEWS_PUBLISHED -> full().dated(ReviewSummary::published);
@@ -134,7 +133,7 @@ public record Figures(
     if (review.limit().isEmpty()) {
       return "without a time limit or an exact date";
     }
-    return limitMetOn(review).or(() -> limitMissedOn(review)).isPresent()
+    return review.limitMetOn().or(() -> review.limitMissedOn(day)).isPresent()
         ? "whose time limit was met or missed in another period"
         : "whose first stage had neither ended nor run past its time limit";
   }
@@ -151,37 +150,12 @@ public record Figures(
     return only(fullReviews::isStatutoryOrDiscretionary);
   }
 
-  /** A follow-on review is part of the referral that led to it. */
   private Figures referrals() {
-    return only(review -> !review.route().followsOn());
+    return only(ReviewSummary::countsAsReferral);
   }
 
   private Figures notHandedOver() {
     return only(review -> review.route().handedOver().isEmpty());
-  }
-
-  private static Optional<LocalDate> limitMetOn(ReviewSummary review) {
-    return review
-        .limit()
-        .filter(limit -> limit.onTime().orElse(false))
-        .flatMap(FirstLimit::met)
-        .map(FirstLimit.Met::day);
-  }
-
-  /**
-   * A limit is missed once, on the day after it or on a later referral, however much later the work
-   * is done.
-   */
-  private Optional<LocalDate> limitMissedOn(ReviewSummary review) {
-    return review
-        .limit()
-        .filter(
-            limit -> !limit.onTime().orElse(true) || limit.isOverdue(review.ended().orElse(day)))
-        .map(
-            limit ->
-                limit.due().isBefore(review.received())
-                    ? review.received()
-                    : limit.due().plusDays(1));
   }
 
   private List<CountedRow> arising(Concern concern) {

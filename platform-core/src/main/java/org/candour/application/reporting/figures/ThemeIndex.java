@@ -35,13 +35,25 @@ public final class ThemeIndex {
   private final Themes themes;
 
   public ThemeIndex(RequestContext request) {
+    this(
+        request,
+        request.tx().repository(HistoryRepository.class).withoutText(request.partnership()));
+  }
+
+  /** Leaves out the imported reviews that found nothing from this day on. */
+  public static ThemeIndex since(RequestContext request, LocalDate first) {
+    return new ThemeIndex(
+        request,
+        request.tx().repository(HistoryRepository.class).activeSince(request.partnership(), first));
+  }
+
+  private ThemeIndex(RequestContext request, List<PastReview> imported) {
     themes = request.data().history().themes(LondonTime.dayOf(request.now()));
     for (FindingRow finding :
         request.tx().repository(LearningRepository.class).findings(request.partnership())) {
       add(finding.caseId(), finding.review(), finding.themes(), finding.foundOn());
     }
-    for (PastReview past :
-        request.tx().repository(HistoryRepository.class).withoutText(request.partnership())) {
+    for (PastReview past : imported) {
       String subject = past.continuedIn().map(LiveCase::id).orElse(past.id());
       String review = past.continuedIn().isPresent() ? "review-1" : "";
       add(subject, review, past.themes(), past.dates().learned());

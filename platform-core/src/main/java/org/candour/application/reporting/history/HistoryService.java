@@ -126,7 +126,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             request ->
                 canRead(request)
                     ? new VisibleHistory(request)
-                        .withoutText().stream()
+                        .withOpenActions().stream()
                             .mapToInt(review -> review.openActions().size())
                             .sum()
                     : 0)

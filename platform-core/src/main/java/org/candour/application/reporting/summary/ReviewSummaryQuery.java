@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.LoadedCase;
@@ -35,12 +36,12 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the summaries as they are today. */
   public ReviewSummaries read() {
-    return read(history().withoutText(request.partnership()));
+    return read(cases(LocalDate.ofYearDay(1, 1)), history().withoutText(request.partnership()));
   }
 
-  /** Leaves out imported reviews that no figure counts from this day on, which is faster. */
+  /** Leaves out the reviews that no figure counts from this day on, which is faster. */
   public ReviewSummaries readSince(LocalDate first) {
-    return read(history().activeSince(request.partnership(), first));
+    return read(cases(first), history().activeSince(request.partnership(), first));
   }
 
   /**
@@ -49,31 +50,53 @@ public record ReviewSummaryQuery(RequestContext request) {
    */
   public boolean isAuditingBlind() {
     return request.caller().scrutinises()
-        && request.tx().parties().casesExcluding(request.partnership(), request.person()).stream()
-            .map(id -> request.data().cases().load(id, request.now()).caseFile())
-            .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
+        && request
+            .listings()
+            .of(request.tx().parties().casesExcluding(request.partnership(), request.person()))
+            .values()
+            .stream()
+            .anyMatch(listed -> listed.access().auditingBlind().contains(request.person().value()));
   }
 
   /** Returns enough to count any period since a day, without working out who may open what. */
   public ReviewSummaries readToCount(LocalDate since) {
-    return toCount(cases(), history().activeSince(request.partnership(), since));
+    return toCount(cases(since), history().activeSince(request.partnership(), since));
   }
 
   /** Returns enough to count the actions that are overdue today, however many cases there are. */
   public ReviewSummaries readToCountOverdueActions() {
     LocalDate today = LondonTime.dayOf(request.now());
+    return toCount(
+        current(repository().withActionsDueBefore(request.partnership(), today), summary -> true),
+        history().withOpenActions(request.partnership(), Optional.of(today)));
+  }
+
+  /**
+   * Returns enough to count reviews, but not actions, since a day, without the settled cases. Call
+   * it before reading their tally, which it brings up to date.
+   */
+  public ReviewSummaries readToCountUnsettled(LocalDate since) {
+    Map<String, CaseSummary> cases =
+        current(
+            repository().unsettled(request.partnership()),
+            summary -> !summary.hasExpired(request.now()));
+    cases.values().removeIf(CaseSummary::isSettled);
+    return toCount(cases, history().activeWithoutItems(request.partnership(), since));
+  }
+
+  /** Returns the cases' summaries by id, after rebuilding those that are missing or of no use. */
+  private Map<String, CaseSummary> current(
+      List<SummaryRepository.CaseAndSummary> found, Predicate<CaseSummary> usable) {
     Map<String, CaseSummary> cases = new HashMap<>();
     List<CaseRow> outdated = new ArrayList<>();
-    for (SummaryRepository.CaseAndSummary found :
-        repository().withActionsDueBefore(request.partnership(), today)) {
-      found
-          .summary()
+    for (SummaryRepository.CaseAndSummary each : found) {
+      each.summary()
+          .filter(usable)
           .ifPresentOrElse(
-              summary -> cases.put(found.inCase().id(), summary),
-              () -> outdated.add(found.inCase()));
+              summary -> cases.put(each.inCase().id(), summary), () -> outdated.add(each.inCase()));
     }
     cases.putAll(projector().rebuild(outdated));
-    return toCount(cases, history().withActionsDueBefore(request.partnership(), today));
+    return cases;
   }
 
   private ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
@@ -83,14 +106,14 @@ public record ReviewSummaryQuery(RequestContext request) {
         row -> ReviewSummaries.Access.COUNTED);
   }
 
-  private ReviewSummaries read(List<PastReview> imported) {
-    Map<String, CaseSummary> cases = cases();
+  private ReviewSummaries read(Map<String, CaseSummary> cases, List<PastReview> imported) {
     return new ReviewSummaries(
         LondonTime.dayOf(request.now()), rows(cases, imported), access(cases, imported));
   }
 
-  private Map<String, CaseSummary> cases() {
-    Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
+  private Map<String, CaseSummary> cases(LocalDate since) {
+    Map<String, CaseSummary> cases =
+        new HashMap<>(repository().current(request.partnership(), since));
     List<String> expired =
         cases.entrySet().stream()
             .filter(each -> each.getValue().hasExpired(request.now()))
@@ -133,7 +156,7 @@ public record ReviewSummaryQuery(RequestContext request) {
     Set<SummaryRepository.ReviewKey> read =
         scope.everyCase()
             ? Set.of()
-            : repository().readBy(request.partnership(), scope).stream()
+            : repository().readBy(request.partnership(), scope, reviewIds(cases)).stream()
                 .filter(key -> !conflicts.contains(key.caseId()))
                 .filter(
                     key ->
@@ -157,6 +180,13 @@ public record ReviewSummaryQuery(RequestContext request) {
           ? ReviewSummaries.Access.OPEN
           : ReviewSummaries.Access.COUNTED;
     };
+  }
+
+  private static Set<String> reviewIds(Map<String, CaseSummary> cases) {
+    return cases.values().stream()
+        .flatMap(summary -> summary.reviews().stream())
+        .map(ReviewSummary::review)
+        .collect(Collectors.toSet());
   }
 
   /** Whether the caller is a chair, audits decisions, or sits on a body that decides reviews. */

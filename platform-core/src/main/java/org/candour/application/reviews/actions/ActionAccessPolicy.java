@@ -1,9 +1,6 @@
 package org.candour.application.reviews.actions;
 
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,7 +15,6 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.actions.ActionAccessScope;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
-import org.candour.application.common.store.actions.ActionRepository;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
@@ -29,6 +25,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 
 /**
  * Decides which actions a user may see: those in their view of a case and, for a case that they
@@ -39,10 +36,11 @@ public record ActionAccessPolicy(RequestContext request) {
   /**
    * The actions of a case that are visible to the user.
    *
+   * @param journal the case's entries, or at least those about these actions
    * @param whole whether the user can also access the case
    * @param actions the visible part of the plan; it has no recommendations without case access
    */
-  public record VisibleActions(CaseRow row, CaseFile caseFile, boolean whole, CaseActions actions) {
+  public record VisibleActions(CaseRow row, Journal journal, boolean whole, CaseActions actions) {
     public ActionPlan plan() {
       return actions.plan();
     }
@@ -51,43 +49,23 @@ public record ActionAccessPolicy(RequestContext request) {
   /** Returns the visible actions of a case, or empty if there are none for the user. */
   public Optional<VisibleActions> visibleIn(CaseRow row) {
     LoadedCase loaded = request.data().cases().load(row, request.now());
-    return visiblePlan(loaded.caseFile(), loaded.assessment()).in(row, loaded.caseFile());
-  }
-
-  /** Returns the visible actions of several cases, read together. The result is by case id. */
-  Map<String, VisibleActions> visibleIn(Collection<String> caseIds) {
-    List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
-    List<StoredCase> cases = request.data().cases().listed(rows);
-    Map<String, VisibleActions> visible = new HashMap<>();
-    for (int i = 0; i < rows.size(); i++) {
-      visibleIn(rows.get(i), cases.get(i)).ifPresent(seen -> visible.put(seen.row().id(), seen));
-    }
-    return visible;
+    return visibleIn(row, loaded.caseFile(), loaded.assessment());
   }
 
   /** The business unit sees the whole plan, whatever state the case's steps are in. */
-  private Optional<VisibleActions> visibleIn(CaseRow row, StoredCase listed) {
+  Optional<VisibleActions> visibleIn(CaseRow row, StoredCase listed) {
     CaseFile caseFile = listed.caseFile();
     if (request.caller().inBusinessUnit()
         && !Engine.access(caseFile).excluded().containsKey(request.person())) {
       return Optional.of(
-          new VisibleActions(row, caseFile, true, CaseActions.in(caseFile, request.now())));
+          new VisibleActions(
+              row, caseFile.journal(), true, CaseActions.in(caseFile, request.now())));
     }
-    return listed
-        .view(request, VisiblePlan.class, whole -> visiblePlan(caseFile, whole))
-        .in(row, caseFile);
+    return visibleIn(row, caseFile, listed.assessment(request.now()));
   }
 
-  /** The part of {@link VisibleActions} that is cached for each reader. */
-  private record VisiblePlan(boolean whole, CaseActions actions) {
-    Optional<VisibleActions> in(CaseRow row, CaseFile caseFile) {
-      return whole || !actions.plan().isEmpty()
-          ? Optional.of(new VisibleActions(row, caseFile, whole, actions))
-          : Optional.empty();
-    }
-  }
-
-  private VisiblePlan visiblePlan(CaseFile caseFile, Assessment assessment) {
+  private Optional<VisibleActions> visibleIn(
+      CaseRow row, CaseFile caseFile, Assessment assessment) {
     CaseVisibilityFilter visibility =
         Engine.visibility(caseFile, assessment, request.accessProfile());
     boolean whole =
@@ -95,46 +73,23 @@ public record ActionAccessPolicy(RequestContext request) {
             && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
     ActionPlan plan =
         whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();
-    return new VisiblePlan(whole, CaseActions.of(assessment, plan));
+    return whole || !plan.isEmpty()
+        ? Optional.of(
+            new VisibleActions(row, caseFile.journal(), whole, CaseActions.of(assessment, plan)))
+        : Optional.empty();
   }
 
   private Authority authority() {
     return Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 
-  /**
-   * Lists the visible actions across all cases. The projection finds the candidates; each case's
-   * view decides.
-   */
+  /** Lists the visible actions across all cases. */
   public List<ActionItem> list(ActionFilter filter) {
-    return list(filter, this::visibleIn);
+    return listed().matching(filter);
   }
 
-  /** Lists the actions, calling the function with the ids of the cases that have to be checked. */
-  List<ActionItem> list(
-      ActionFilter filter, Function<Collection<String>, Map<String, VisibleActions>> cases) {
-    ActionAccessScope scope = scope();
-    List<ActionItem> candidates =
-        request.tx().repository(ActionRepository.class).list(request.partnership(), scope, filter);
-    if (request.caller().inBusinessUnit()) {
-      return candidates;
-    }
-    Predicate<ActionRow> visible = visibleInAnyCase(scope);
-    Predicate<ActionItem> certain = item -> visible.test(item.row());
-    Map<String, VisibleActions> checked =
-        cases.apply(
-            candidates.stream()
-                .filter(certain.negate())
-                .map(item -> item.row().caseId())
-                .collect(Collectors.toSet()));
-    return candidates.stream()
-        .filter(
-            certain.or(
-                item ->
-                    Optional.ofNullable(checked.get(item.row().caseId()))
-                        .flatMap(seen -> seen.plan().action(item.row().action()))
-                        .isPresent()))
-        .toList();
+  ListedActions listed() {
+    return new ListedActions(request, scope());
   }
 
   /**
@@ -157,11 +112,12 @@ public record ActionAccessPolicy(RequestContext request) {
       if (request.caller().inBusinessUnit() || certain.test(row)) {
         return true;
       }
-      LoadedCase loaded = request.data().cases().load(row.caseId(), request.now());
-      return visiblePlan(loaded.caseFile(), loaded.assessment())
-          .actions()
-          .plan()
-          .action(row.action())
+      return request
+          .tx()
+          .cases()
+          .byId(request.partnership(), row.caseId())
+          .flatMap(this::visibleIn)
+          .flatMap(seen -> seen.plan().action(row.action()))
           .isPresent();
     };
   }

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.actions;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +18,13 @@ import org.candour.domain.time.LondonTime;
  * Lists actions across all cases. The projection selects the actions. Their text is loaded from
  * each case, and what is shown is written to the access log.
  */
-record ActionListQuery(RequestContext request, Map<String, VisibleActions> read) {
+record ActionListQuery(
+    RequestContext request, ListedActions actions, Map<String, VisibleActions> read) {
   /** The page size. */
   static final int PAGE = 50;
 
   ActionListQuery(RequestContext request) {
-    this(request, new HashMap<>());
+    this(request, new ActionAccessPolicy(request).listed(), new HashMap<>());
   }
 
   ListRows.Page<ActionView> page(ActionSearchCriteria criteria, int number) {
@@ -43,8 +43,8 @@ record ActionListQuery(RequestContext request, Map<String, VisibleActions> read)
   }
 
   private List<ActionItem> rows(ActionSearchCriteria criteria) {
-    return new ActionAccessPolicy(request)
-        .list(criteria.filter(LondonTime.dayOf(request.now())), this::cases);
+    request.listings().refreshExpired();
+    return actions.matching(criteria.filter(LondonTime.dayOf(request.now())));
   }
 
   private List<ActionView> matching(List<ActionItem> rows, ActionSearchCriteria criteria) {
@@ -72,13 +72,12 @@ record ActionListQuery(RequestContext request, Map<String, VisibleActions> read)
   }
 
   private List<ActionView> views(List<ActionItem> items) {
-    Map<String, VisibleActions> cases =
-        cases(items.stream().map(item -> item.row().caseId()).collect(Collectors.toSet()));
+    read.putAll(actions.read(items));
     ActionViewBuilder builder = new ActionViewBuilder(request);
     return items.stream()
         .flatMap(
             item ->
-                Optional.ofNullable(cases.get(item.row().caseId()))
+                Optional.ofNullable(read.get(item.row().caseId()))
                     .flatMap(
                         seen ->
                             seen.plan()
@@ -86,13 +85,5 @@ record ActionListQuery(RequestContext request, Map<String, VisibleActions> read)
                                 .map(action -> builder.of(seen, action)))
                     .stream())
         .toList();
-  }
-
-  /** Adds these cases to those that have been read, and returns them all. */
-  private Map<String, VisibleActions> cases(Collection<String> ids) {
-    read.putAll(
-        new ActionAccessPolicy(request)
-            .visibleIn(ids.stream().filter(id -> !read.containsKey(id)).toList()));
-    return read;
   }
 }

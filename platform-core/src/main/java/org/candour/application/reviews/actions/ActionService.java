@@ -126,10 +126,13 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         .orElseGet(() -> new ListRows.Page<>(List.of(), page, ActionListQuery.PAGE, 0));
   }
 
-  /** Whether the user can see any action. It reveals none, so no access is logged. */
+  /**
+   * Whether the user has had an action, or can see an open one. It reveals none, so no access is
+   * logged.
+   */
   public boolean hasAny(TenantUser user) {
     return queries
-        .read(user, request -> !new ActionAccessPolicy(request).list(ActionFilter.all()).isEmpty())
+        .read(user, request -> new ActionAccessPolicy(request).listed().any())
         .orElse(false);
   }
 

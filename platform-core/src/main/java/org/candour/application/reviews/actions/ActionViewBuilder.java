@@ -59,8 +59,7 @@ record ActionViewBuilder(RequestContext request) {
 
   private static List<String> evidence(
       ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
-    return seen.caseFile()
-        .journal()
+    return seen.journal()
         .active(FileAttached.class)
         .filter(
             file ->

@@ -27,10 +27,12 @@ public final class AssignedActionQuery {
 
   private final RequestContext request;
 
+  private final ListedActions actions;
   private @Nullable List<ActionItem> forBusinessUnit;
 
   public AssignedActionQuery(RequestContext request) {
     this.request = request;
+    actions = new ActionAccessPolicy(request).listed();
   }
 
   /**
@@ -63,15 +65,14 @@ public final class AssignedActionQuery {
   }
 
   private List<ActionItem> list(ActionFilter filter) {
-    return new ActionAccessPolicy(request).list(filter);
+    return actions.matching(filter);
   }
 
   /**
    * Loads the summaries from the actions' cases, in one batch, and logs the access to each case.
    */
   public Map<ActionItem, Summary> summarise(List<ActionItem> items) {
-    Map<String, ActionAccessPolicy.VisibleActions> cases =
-        new ActionAccessPolicy(request).visibleIn(caseIds(items));
+    Map<String, ActionAccessPolicy.VisibleActions> cases = actions.read(items);
     Map<ActionItem, Summary> summaries = new HashMap<>();
     for (ActionItem item : items) {
       ActionAccessPolicy.VisibleActions visible = cases.get(item.row().caseId());

@@ -1,22 +1,25 @@
 package org.candour.application.reviews.commission;
 
 import java.time.LocalDate;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.CaseListings;
+import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReviewerWork;
+import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.ReviewDocument;
-import org.candour.domain.pathway.Step;
-import org.candour.engine.assessment.ReviewRoles;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.commission.Commission;
-import org.candour.engine.documents.Comments;
-import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.access.Parties;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.validation.Authority;
 
@@ -46,45 +49,81 @@ public record AssignedReview(
         .noneMatch(appointment -> register.isPerReview(appointment.holding()))) {
       return List.of();
     }
-    return request
+    WorkListQueries lists = new WorkListQueries(request);
+    Set<String> codes = Parties.ofReviewer(request.accessProfile(), register);
+    AccessScope asReviewer = new AccessScope(request.person(), false, codes, authority.day());
+    List<String> ids =
+        request.tx().cases().newest(request.partnership(), asReviewer, ListRows.COUNT_CAP).stream()
+            .map(CaseRow::id)
+            .toList();
+    Map<String, CaseListings.Listed> cases = request.listings().of(ids);
+    Map<String, List<ListRows.ReviewLine>> progress = new HashMap<>();
+    request
         .tx()
-        .cases()
-        .accessibleTo(request.partnership(), new WorkListQueries(request).to())
-        .stream()
-        .flatMap(row -> request.open(row).stream())
-        .flatMap(
-            opened ->
-                opened.assessment().reviews().stream()
-                    .filter(
-                        review ->
-                            new ReviewRoles(opened.caseFile(), review)
-                                .isReviewer(request.person(), authority))
-                    .map(review -> of(CaseService.currentView(request, opened), review)))
+        .repository(ProgressRepository.class)
+        .ofCases(request.partnership(), request.listings().narrow(asReviewer, cases.values()), ids)
+        .forEach(
+            item ->
+                progress
+                    .computeIfAbsent(item.inCase().id(), id -> new ArrayList<>())
+                    .add(new ListRows.ReviewLine(lists.typeName(item.row().type()), item.row())));
+    return ids.stream()
+        .flatMap(id -> Stream.ofNullable(cases.get(id)))
+        .flatMap(listed -> in(request, listed, progress.getOrDefault(listed.row().id(), List.of())))
         .toList();
   }
 
-  private static AssignedReview of(CaseView view, ReviewStatus review) {
-    List<Commission.Request> requests = Commission.in(view.history(), review.review()).unanswered();
-    Optional<String> post = review.type().appointingStep().flatMap(Step.Obligation::appoints);
-    return new AssignedReview(
-        view.reference(),
-        review.review(),
-        ReviewProgress.of(review, view.assessment().about())
-            .phase()
-            .filter(phase -> view.toDeclare().isEmpty())
-            .orElse(review.type().name()),
-        !view.toDeclare().isEmpty(),
-        requests.size(),
-        requests.stream().flatMap(request -> request.by().stream()).min(Comparator.naturalOrder()),
-        ReviewDocument.of(review.type()).stream()
-            .filter(
-                document ->
-                    document.step().owner() instanceof Owner.HolderOf holder
-                        && post.equals(Optional.of(holder.post())))
-            .mapToLong(
-                document ->
-                    Comments.on(ReviewDocuments.of(review, view.history()), document.id())
-                        .unanswered())
-            .sum());
+  private static Stream<AssignedReview> in(
+      RequestContext request, CaseListings.Listed listed, List<ListRows.ReviewLine> progress) {
+    List<ReviewerWork> own =
+        listed.listing().reviewers().stream()
+            .filter(work -> work.isFor(request.accessProfile()))
+            .toList();
+    boolean mustDeclare = request.listings().awaitsDeclaration(listed);
+    if (!own.isEmpty() && (listed.access().blind() || !listed.projected())) {
+      return request.open(listed.row()).stream()
+          .map(opened -> CaseService.currentView(request, opened))
+          .flatMap(view -> own.stream().flatMap(work -> fromJournal(view, work).stream()));
+    }
+    return own.stream()
+        .flatMap(
+            work ->
+                progress.stream()
+                    .filter(line -> line.progress().review().equals(work.review()))
+                    .map(
+                        line ->
+                            of(
+                                listed.row().reference(),
+                                line.typeName(),
+                                line.progress().phaseName(),
+                                mustDeclare,
+                                work)));
+  }
+
+  private static Optional<AssignedReview> fromJournal(CaseView view, ReviewerWork stored) {
+    return view.assessment()
+        .review(stored.review())
+        .map(
+            review ->
+                of(
+                    view.reference(),
+                    review.type().name(),
+                    ReviewProgress.phaseOf(review).orElse(""),
+                    !view.toDeclare().isEmpty(),
+                    ReviewerWork.of(review, stored.reviewers(), view.history())));
+  }
+
+  private static AssignedReview of(
+      String reference, String type, String phase, boolean mustDeclare, ReviewerWork work) {
+    return mustDeclare
+        ? new AssignedReview(reference, work.review(), type, true, 0, Optional.empty(), 0)
+        : new AssignedReview(
+            reference,
+            work.review(),
+            phase.isEmpty() ? type : phase,
+            false,
+            work.requests(),
+            work.replyBy(),
+            work.comments());
   }
 }

@@ -18,10 +18,7 @@ import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
-import org.candour.application.reporting.figures.Figures;
-import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reviews.actions.AssignedActionQuery;
-import org.candour.application.work.worklist.ListService;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
@@ -50,6 +47,7 @@ record HomeQuery(
   private static final int MEMBER_MEETING_DAYS = 120;
 
   static HomeQuery of(RequestContext request) {
+    request.listings().refreshExpired();
     WorkListQueries lists = new WorkListQueries(request);
     Set<HomeList> withRows =
         request
@@ -78,8 +76,8 @@ record HomeQuery(
         LondonTime.endOf(today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings = ahead.until(end);
-    FigureQuery query = new FigureQuery(request);
-    Optional<Figures> figures = chair ? Optional.of(query.thisYear()) : Optional.empty();
+    Optional<FigureQuery.Headlines> figures =
+        chair ? Optional.of(new FigureQuery(request).headlines()) : Optional.empty();
     return new HomeView(
         request.caller(),
         request.now(),
@@ -91,9 +89,7 @@ record HomeQuery(
         to.everyCase() ? Optional.empty() : meetings.stream().findFirst().map(ahead::details),
         request.caller().inBusinessUnit() ? overdueActions() : List.of(),
         figures.flatMap(HomeQuery::timeliness),
-        figures
-            .map(year -> query.totals(year, List.of(Measure.REVIEWS_UNDER_WAY)))
-            .orElse(List.of()),
+        figures.map(FigureQuery.Headlines::totals).orElse(List.of()),
         contact || role == PrimaryRole.REVIEWER
             ? BusinessUnitContact.find(request, Optional.empty())
             : Optional.empty());
@@ -112,13 +108,12 @@ record HomeQuery(
 
   HomeView.Tasks tasks(int maximum) {
     ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, maximum);
-    List<ListRows.OpenTask> undated =
-        new TaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
+    ListRows.Page<ListRows.OpenTask> undated = new TaskQuery(request, to).undated(true, maximum);
     return new HomeView.Tasks(
         dated.rows(),
-        undated.stream().limit(maximum).toList(),
-        dated.total() + undated.size(),
-        dated.more() || undated.size() == ListService.MAX_UNDATED);
+        undated.rows(),
+        dated.total() + undated.total(),
+        dated.more() || undated.more());
   }
 
   private HomeView.Pending pending(boolean withApprovals) {
@@ -159,11 +154,10 @@ record HomeQuery(
         .toList();
   }
 
-  private static Optional<HomeView.Timeliness> timeliness(Figures figures) {
-    int onTime = figures.count(Measure.ON_TIME);
-    int total = onTime + figures.count(Measure.LATE);
+  private static Optional<HomeView.Timeliness> timeliness(FigureQuery.Headlines figures) {
+    int total = figures.onTime() + figures.late();
     return total == 0
         ? Optional.empty()
-        : Optional.of(new HomeView.Timeliness(onTime, total, false));
+        : Optional.of(new HomeView.Timeliness(figures.onTime(), total, false));
   }
 }

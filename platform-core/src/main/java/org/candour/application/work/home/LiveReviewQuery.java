@@ -35,11 +35,8 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   /** The reviews shown in each phase to users who see every case. */
   private static final int ROWS = 10;
 
-  /**
-   * The reviews shown in each phase to other users, for whom each case is checked against its
-   * journal.
-   */
-  private static final int CHECKED_ROWS = 3;
+  /** The reviews shown in each phase to other users. */
+  private static final int FEW_ROWS = 3;
 
   private static final int MAX_LIMITS = 100;
   private static final List<Phase> LIVE = List.of(Phase.INITIAL, Phase.FOLLOW_UP);
@@ -52,17 +49,18 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     PartnershipId partnership = request().partnership();
     Instant now = request().now();
     ProgressRepository progress = request().tx().repository(ProgressRepository.class);
-    int maximum = to.everyCase() ? ROWS : CHECKED_ROWS;
-    List<ReviewItem> found = progress.mostUrgent(partnership, to, LIVE, maximum);
+    int maximum = to.everyCase() ? ROWS : FEW_ROWS;
+    AccessScope live =
+        request().listings().narrowIfFew(to, limit -> progress.casesIn(partnership, LIVE, limit));
     List<ReviewItem> urgent = new ArrayList<>();
     long total = 0;
     for (Phase phase : LIVE) {
-      List<ReviewItem> items = found.stream().filter(item -> item.row().phase() == phase).toList();
+      List<ReviewItem> items = progress.mostUrgent(partnership, live, phase, maximum);
       urgent.addAll(items);
       total +=
           items.size() < maximum
               ? items.size()
-              : progress.count(partnership, to, phase, ListRows.COUNT_CAP + 1L);
+              : progress.count(partnership, live, phase, ListRows.COUNT_CAP + 1L);
     }
     List<LiveReviews.Review> rows = rows(urgent);
     if (!to.everyCase() || total == 0) {
@@ -94,7 +92,9 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   }
 
   private List<LiveReviews.Review> rows(List<ReviewItem> urgent) {
-    List<VisibleProgress.Review> visible = new VisibleProgress(request(), to).check(urgent);
+    List<VisibleProgress.Review> visible =
+        VisibleProgress.of(request(), to, urgent.stream().map(ReviewItem::inCase).toList())
+            .check(urgent);
     List<CaseMeetingRow> meetings =
         request()
             .tx()
@@ -150,15 +150,8 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {
     TaskQuery query = new TaskQuery(request(), to);
     List<VisibleTask> tasks =
-        review.tasks().stream()
-            .map(task -> new VisibleTask(task, query.isOwn(task)))
-            .filter(
-                shown ->
-                    shown.own()
-                        || !to.everyCase()
-                        || request().caller().inBusinessUnit()
-                        || VisibleTask.isCommonKnowledge(shown.task()))
-            .toList();
+        review.tasks().stream().map(task -> new VisibleTask(task, query.isOwn(task))).toList();
+
     return VisibleTask.next(tasks, request().now())
         .map(
             next ->

@@ -2,13 +2,16 @@ package org.candour.application.work.home;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.meetings.packs.PackRepository;
@@ -19,8 +22,6 @@ import org.candour.domain.time.LondonTime;
 
 /** Finds the meetings ahead that concern the caller, and what they need for the next one. */
 record MeetingsAheadQuery(RequestContext request, AccessScope to) {
-  /** The most cases on an agenda that are checked for outstanding declarations. */
-  private static final int MAX_CHECKED = 10;
 
   /**
    * Returns every meeting for the business unit and the scrutineer. Others get those of the bodies
@@ -79,15 +80,14 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
     if (!HomeQuery.requiresDeclarations(request)) {
       return List.of();
     }
-    return request
-        .tx()
-        .cases()
-        .atMeeting(request.partnership(), meeting.body(), meeting.meeting())
-        .stream()
-        .limit(MAX_CHECKED)
-        .flatMap(row -> request.open(row).stream())
-        .filter(opened -> !opened.undeclared().isEmpty())
-        .map(opened -> opened.row().reference())
+    CaseListings listings = request.listings();
+    List<CaseRow> agenda =
+        request.tx().cases().atMeeting(request.partnership(), meeting.body(), meeting.meeting());
+    return listings.of(agenda.stream().map(CaseRow::id).toList()).values().stream()
+        .filter(listed -> listings.opens(listed) && listings.awaitsDeclaration(listed))
+        .map(CaseListings.Listed::row)
+        .sorted(Comparator.comparing(CaseRow::id))
+        .map(CaseRow::reference)
         .toList();
   }
 }

@@ -28,13 +28,32 @@ sealed interface DatedWork {
   long count(DueFilter dates, long maximum);
 
   static DatedWork of(WorkListQueries lists, boolean own) {
+    RequestContext request = lists.request();
     AccessScope scope = lists.checkedForExclusions(lists.owingScope());
-    return own
-        ? Own.of(lists.request(), scope)
-        : new Deadlines(
-            lists.request(),
-            scope.owing(lists.callerOwnerCodes()),
-            new WorkRowMapper(lists.request(), scope.responsibleParty()));
+    if (own) {
+      return Own.of(request, scope);
+    }
+    AccessScope narrowed =
+        request
+            .listings()
+            .narrowIfFew(
+                scope.owing(lists.callerOwnerCodes()),
+                maximum -> request.tx().dueDates().cases(request.partnership(), maximum));
+    return new Deadlines(
+        request,
+        narrowed.including(bodyJournals(request)),
+        new WorkRowMapper(request, scope.responsibleParty()));
+  }
+
+  /** Returns the ids of the journals whose deadlines belong to no case. */
+  private static List<String> bodyJournals(RequestContext request) {
+    return Stream.concat(
+            Stream.of(BodyFile.NO_BODY),
+            request.data().history().versions().stream()
+                .flatMap(version -> version.bodies().keySet().stream()))
+        .distinct()
+        .map(Ids::ofBody)
+        .toList();
   }
 
   /** Every deadline that the caller may see, including those of steps that cannot start yet. */
@@ -67,18 +86,10 @@ sealed interface DatedWork {
       implements DatedWork {
 
     static Own of(RequestContext request, AccessScope scope) {
-      List<String> journals =
-          Stream.concat(
-                  Stream.of(BodyFile.NO_BODY),
-                  request.data().history().versions().stream()
-                      .flatMap(version -> version.bodies().keySet().stream()))
-              .distinct()
-              .map(Ids::ofBody)
-              .toList();
       return new Own(
           request,
           scope,
-          request.tx().dueDates().ofBodies(request.partnership(), journals).stream()
+          request.tx().dueDates().ofBodies(request.partnership(), bodyJournals(request)).stream()
               .filter(row -> row.dueAt().isBefore(request.now().plus(DueRow.NOTICE)))
               .filter(new WorkRowMapper(request, scope.responsibleParty())::isOwnRecurring)
               .toList());
@@ -86,10 +97,32 @@ sealed interface DatedWork {
 
     @Override
     public List<ListRows.WorkRow> rows(DueFilter dates, long skip, int maximum) {
+      return rows(dates, find(dates, skip + maximum), skip, maximum);
+    }
+
+    /** Returns the first rows. Their total is exact up to {@link TaskRepository#COUNT_CAP}. */
+    ListRows.Page<ListRows.WorkRow> first(int maximum) {
+      TaskRepository.Found found = find(DueFilter.all(), maximum);
+      return new ListRows.Page<>(
+          rows(DueFilter.all(), found, 0, maximum), 1, maximum, found.total() + recurring.size());
+    }
+
+    private TaskRepository.Found find(DueFilter dates, long maximum) {
+      return tasks()
+          .dated(
+              request.partnership(),
+              scope,
+              dates,
+              request.now(),
+              (int) Math.min(Integer.MAX_VALUE, maximum));
+    }
+
+    private List<ListRows.WorkRow> rows(
+        DueFilter dates, TaskRepository.Found found, long skip, int maximum) {
       WorkRowMapper mapper = new WorkRowMapper(request, scope.responsibleParty());
-      int read = (int) Math.min(Integer.MAX_VALUE, skip + maximum);
+
       Stream<Map.Entry<Instant, Supplier<ListRows.WorkRow>>> tasks =
-          tasks().dated(request.partnership(), scope, dates, request.now(), read).stream()
+          found.first().stream()
               .map(item -> Map.entry(item.task().dueBefore().orElseThrow(), () -> mapper.of(item)));
       Stream<Map.Entry<Instant, Supplier<ListRows.WorkRow>>> duties =
           recurring.stream()

@@ -15,7 +15,7 @@ import org.candour.application.common.store.progress.ReviewProgressRow;
 
 /** Lists cases by status and by the type, stage and outcome of their reviews. */
 record FilteredCaseQuery(WorkListQueries lists) {
-  /** The most candidates that are checked against their journals for one request. */
+  /** The most candidates that are checked for one request. */
   private static final int MAX_CHECKED = 200;
 
   /**
@@ -50,7 +50,7 @@ record FilteredCaseQuery(WorkListQueries lists) {
     List<CaseRow> candidates =
         progress.matching(request.partnership(), scope, cases, filter.reviews(), 0, MAX_CHECKED);
     Map<String, List<ReviewProgressRow>> visible =
-        new VisibleProgress(request, scope).reviewsOf(candidates);
+        VisibleProgress.of(request, scope, candidates).reviewsOf(candidates);
     List<CaseRow> matches =
         candidates.stream()
             .filter(

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.work.search.SearchResults;
 import org.candour.document.xlsx.SpreadsheetDownload;
@@ -30,8 +32,7 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
 
   /** Returns a page of the work list, earliest deadline first. */
   public ListRows.Work work(TenantUser user, boolean mineOnly, int page) {
-    return queries
-        .read(user, request -> new WorkListQueries(request).work(mineOnly, page))
+    return current(user, request -> new WorkListQueries(request).work(mineOnly, page))
         .orElseGet(WorkListQueries::emptyWork);
   }
 
@@ -40,25 +41,29 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
    * are more.
    */
   public ListRows.Work workCapped(TenantUser user, boolean mineOnly, int page) {
-    return queries
-        .read(user, request -> new WorkListQueries(request).capped(mineOnly, page))
+    return current(user, request -> new WorkListQueries(request).capped(mineOnly, page))
         .orElseGet(WorkListQueries::emptyWork);
   }
 
-  /**
-   * Returns a page of the filtered work list, including the caller's personal items. Counts are
-   * capped.
-   */
-  public ListRows.Work work(TenantUser user, ListRows.WorkFilter which, int page) {
-    return queries
-        .read(user, request -> WorkListPageBuilder.of(request, which).work(page))
-        .orElseGet(WorkListQueries::emptyWork);
+  /** Returns a page of the filtered work list, including the caller's personal items. */
+  public ListRows.Tasks work(TenantUser user, ListRows.WorkFilter which, int page) {
+    return current(user, request -> WorkListPageBuilder.of(request, which).work(page))
+        .orElseGet(() -> new ListRows.Tasks(0, 0, WorkListQueries.emptyWork().due()));
+  }
+
+  /** Reads a list, once the cases that time alone has changed are projected again. */
+  private <T> Optional<T> current(TenantUser user, Function<RequestContext, T> list) {
+    return queries.read(
+        user,
+        request -> {
+          request.listings().refreshExpired();
+          return list.apply(request);
+        });
   }
 
   /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */
   public List<ListRows.OpenTask> undatedTasks(TenantUser user, boolean mineOnly) {
-    return queries
-        .read(user, request -> TaskQuery.of(request).undated(mineOnly, MAX_UNDATED))
+    return current(user, request -> TaskQuery.of(request).undated(mineOnly, MAX_UNDATED).rows())
         .orElse(List.of());
   }
 
@@ -111,8 +116,7 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
 
   /** Looks cases up by reference or, failing that, searches names and text. */
   public SearchResults search(TenantUser user, String text, int page) {
-    return queries
-        .read(user, request -> new WorkListQueries(request).lookUp(text, page))
+    return current(user, request -> new WorkListQueries(request).lookUp(text, page))
         .orElseGet(() -> Optional.of(WorkListQueries.noCases()))
         .map(
             rows ->
@@ -130,7 +134,7 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
    * role.
    */
   public Optional<CaseListView> browse(TenantUser user, int page) {
-    return queries.read(
+    return current(
         user,
         request -> new CaseListView(request.caller(), new WorkListQueries(request).browse(page)));
   }
@@ -142,15 +146,13 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
 
   /** Returns the cases whose reference starts with the text, newest first. */
   public ListRows.Page<ListRows.CaseRow> cases(TenantUser user, String text, int page) {
-    return queries
-        .read(user, request -> new WorkListQueries(request).cases(text, page))
+    return current(user, request -> new WorkListQueries(request).cases(text, page))
         .orElseGet(WorkListQueries::noCases);
   }
 
   /** Returns the cases that match a filter, newest first. */
   public ListRows.Page<ListRows.CaseRow> cases(TenantUser user, CaseListFilter filter, int page) {
-    return queries
-        .read(
+    return current(
             user,
             request -> new FilteredCaseQuery(new WorkListQueries(request)).page("", filter, page))
         .orElseGet(WorkListQueries::noCases);
@@ -165,8 +167,8 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
   /** Returns a page of the cases that match a filter, together with the cursor. */
   public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
       TenantUser user, String text, CaseListFilter filter, int page) {
-    return queries
-        .read(user, request -> new WorkListQueries(request).casesWithCursor(text, filter, page))
+    return current(
+            user, request -> new WorkListQueries(request).casesWithCursor(text, filter, page))
         .orElseGet(() -> new ListRows.WithCursor<>(WorkListQueries.noCases(), "0", false));
   }
 
@@ -176,6 +178,7 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
    */
   public ListRows.WithCursor<List<ListRows.CaseRow>> changed(TenantUser user, ChangeCursor since) {
     if (queries.resolveCaller(user).isPresent()) {
+      current(user, RequestContext::caller); // what time has changed needs a number too
       boolean more = true;
       while (more) {
         more =

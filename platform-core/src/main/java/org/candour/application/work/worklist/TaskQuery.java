@@ -22,9 +22,18 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
     return new TaskQuery(request, new WorkListQueries(request).owingScope());
   }
 
-  /** Returns up to {@code maximum} tasks without a due date, oldest case first. */
-  public List<ListRows.OpenTask> undated(boolean own, int maximum) {
-    return rows(repository().undated(request.partnership(), scope, own, request.now(), maximum));
+  /**
+   * Returns up to {@code maximum} tasks without a due date, oldest case first, with a capped total.
+   */
+  public ListRows.Page<ListRows.OpenTask> undated(boolean own, int maximum) {
+    TaskRepository.Found found =
+        repository().undated(request.partnership(), scope, own, request.now(), maximum);
+    return new ListRows.Page<>(
+        rows(found.first()),
+        1,
+        maximum,
+        Math.min(found.total(), TaskRepository.COUNT_CAP),
+        found.total() > TaskRepository.COUNT_CAP);
   }
 
   /** Returns the caller's tasks of these kinds, soonest first. */

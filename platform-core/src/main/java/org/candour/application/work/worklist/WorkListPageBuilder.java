@@ -15,10 +15,9 @@ import org.candour.application.common.request.ListRows.Task;
 import org.candour.application.common.request.ListRows.WorkFilter.Due;
 import org.candour.application.common.request.ListRows.WorkRow;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.AccessScope;
-import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.time.LondonTime;
@@ -30,9 +29,11 @@ import org.candour.domain.time.LondonTime;
  * @param own the caller's personal items, earliest first
  */
 record WorkListPageBuilder(
-    WorkListQueries lists, ListRows.WorkFilter which, DatedWork dated, List<LazyRow> own) {
-  /** The most dated tasks that the home page counts. */
-  private static final int MAX_COUNTED = 100;
+    WorkListQueries lists,
+    ListRows.WorkFilter which,
+    DatedWork dated,
+    AssignedActionQuery actions,
+    List<LazyRow> own) {
 
   /**
    * A row with a lazily loaded display form.
@@ -67,6 +68,7 @@ record WorkListPageBuilder(
         lists,
         which,
         dated,
+        actions,
         Stream.concat(
                 actions.all().stream()
                     .map(
@@ -85,13 +87,13 @@ record WorkListPageBuilder(
   }
 
   private List<WorkRow> display(List<LazyRow> rows) {
-    Map<ActionItem, WorkRow> actions = new HashMap<>();
-    new AssignedActionQuery(request())
+    Map<ActionItem, WorkRow> worded = new HashMap<>();
+    actions
         .summarise(rows.stream().flatMap(row -> row.action().stream()).toList())
         .forEach(
             (item, summary) ->
-                actions.put(item, row(item, summary.what(), summary.about(), request())));
-    return rows.stream().map(row -> row.action().map(actions::get).orElseGet(row.shown())).toList();
+                worded.put(item, row(item, summary.what(), summary.about(), request())));
+    return rows.stream().map(row -> row.action().map(worded::get).orElseGet(row.shown())).toList();
   }
 
   private static WorkRow row(
@@ -148,20 +150,10 @@ record WorkListPageBuilder(
     return lists.request();
   }
 
-  ListRows.Work work(int number) {
-    AccessScope scope = lists.to();
-    return lists.work(
-        new ListRows.Counts(
-            request()
-                .tx()
-                .cases()
-                .countUpTo(
-                    request().partnership(),
-                    scope,
-                    CaseFilter.status("open"),
-                    ListRows.COUNT_CAP + 1L),
-            count(Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
-            count(Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
+  ListRows.Tasks work(int number) {
+    return new ListRows.Tasks(
+        count(Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
+        count(Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size(),
         page(number, DueItem.PAGE));
   }
 
@@ -188,13 +180,13 @@ record WorkListPageBuilder(
     return dated.count(lists.dates(due), maximum + 1);
   }
 
-  /** Returns the first tasks, with a capped total. */
-  ListRows.Page<WorkRow> firstTasks(int size) {
-    List<WorkRow> first = dated.rows(lists.dates(which.due()), 0, size + 1);
-    long counted = first.size() <= size ? first.size() : count(which.due(), MAX_COUNTED);
+  /** Adds the caller's personal items to the first of their tasks. The total is capped. */
+  ListRows.Page<WorkRow> withPersonalItems(ListRows.Page<WorkRow> first) {
+    int size = first.size();
+    long counted = first.total();
     List<LazyRow> others = own(which.due());
     List<LazyRow> rows =
-        Stream.concat(first.stream().map(LazyRow::of), others.stream())
+        Stream.concat(first.rows().stream().map(LazyRow::of), others.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .limit(size)
             .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
@@ -203,8 +195,8 @@ record WorkListPageBuilder(
         display(rows),
         1,
         size,
-        Math.min(counted, MAX_COUNTED) + others.size(),
-        counted > MAX_COUNTED);
+        Math.min(counted, TaskRepository.COUNT_CAP) + others.size(),
+        counted > TaskRepository.COUNT_CAP);
   }
 
   /**

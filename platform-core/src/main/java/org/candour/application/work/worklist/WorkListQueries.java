@@ -130,12 +130,10 @@ public record WorkListQueries(RequestContext request) {
    */
   public ListRows.Page<ListRows.WorkRow> firstTasks(
       AccessScope scope, AssignedActionQuery actions, int maximum) {
+    DatedWork.Own own = DatedWork.Own.of(request, scope);
     return WorkListPageBuilder.of(
-            request,
-            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
-            DatedWork.Own.of(request, scope),
-            actions)
-        .firstTasks(maximum);
+            request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL), own, actions)
+        .withPersonalItems(own.first(maximum));
   }
 
   /** Returns the meeting records that the caller has yet to confirm. */
@@ -303,26 +301,19 @@ public record WorkListQueries(RequestContext request) {
   }
 
   /**
-   * Returns a page of all the caller's cases. Unless they have access to every case, the total is
-   * capped, because an exact one checks the parties of every case in the partnership.
+   * Returns a page of all the caller's cases. The total is capped, so that old cases cost nothing.
    */
   ListRows.Page<ListRows.CaseRow> browse(int page) {
-    if (request.accessProfile().everyCase().isPresent()) {
-      return cases("", page);
-    }
     AccessScope scope = checkedForExclusions(to());
-    List<CaseRow> found = request.tx().cases().page(partnership(), scope, CaseFilter.all(), page);
-    long maximum = (page + PAGES_COUNTED_AHEAD) * PageOfCases.SIZE;
-    long counted =
-        page == 1 && found.size() < PageOfCases.SIZE
-            ? found.size()
-            : request.tx().cases().countUpTo(partnership(), scope, CaseFilter.all(), maximum + 1);
+    int maximum =
+        (int) Math.min(Integer.MAX_VALUE / 2, (page + PAGES_COUNTED_AHEAD) * PageOfCases.SIZE);
+    List<CaseRow> found = request.tx().cases().newest(partnership(), scope, maximum + 1);
     return new ListRows.Page<>(
-        rows(scope, found, Map.of()),
+        rows(scope, ListRows.Page.of(found, page, PageOfCases.SIZE).rows(), Map.of()),
         page,
         PageOfCases.SIZE,
-        Math.min(counted, maximum),
-        counted > maximum);
+        Math.min(found.size(), maximum),
+        found.size() > maximum);
   }
 
   /** The maximum number of changed cases in one response. */
@@ -366,7 +357,8 @@ public record WorkListQueries(RequestContext request) {
 
   private List<ListRows.CaseRow> rows(
       AccessScope scope, List<CaseRow> cases, Map<String, ListRows.Found> found) {
-    return rows(scope, cases, found, new VisibleProgress(request, scope).reviewsOf(cases));
+    VisibleProgress progress = VisibleProgress.of(request, scope, cases);
+    return rows(progress.scope(), cases, found, progress.reviewsOf(cases));
   }
 
   private List<ListRows.CaseRow> rows(

@@ -39,10 +39,6 @@ class AssessmentCacheTest {
     return cache.get(new JournalKey(HERE, id), inputs(valueBytes), CASE::journal);
   }
 
-  private AssessedCase list(String id, int valueBytes) {
-    return cache.getListed(new JournalKey(HERE, id), inputs(valueBytes), CASE::journal);
-  }
-
   @Test
   void does_not_reuse_a_case_after_the_appointments_change() {
     CaseInputs before = inputs(1);
@@ -88,17 +84,6 @@ class AssessmentCacheTest {
             shared.forReader(
                 TestStore.SAM, String.class, NOW.plus(Duration.ofDays(1)), () -> "new"))
         .isEqualTo("new");
-  }
-
-  @Test
-  void evicts_nothing_for_a_list_but_replaces_an_outdated_case() {
-    for (int i = 0; i < 50; i++) {
-      list("case-" + i, 1);
-    }
-
-    assertThat(cache.statistics().evictions()).isZero();
-    assertThat(list("case-49", 1)).isNotSameAs(list("case-49", 1));
-    assertThat(list("case-0", 2)).isSameAs(list("case-0", 2));
   }
 
   @Test

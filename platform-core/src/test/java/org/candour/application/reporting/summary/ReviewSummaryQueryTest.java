@@ -6,9 +6,12 @@ import static org.candour.application.PanelFixture.done;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
@@ -25,6 +28,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.persistence.HistoryRows;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -96,6 +100,52 @@ class ReviewSummaryQueryTest {
   }
 
   @Test
+  void are_not_read_for_a_period_after_their_case_was_settled(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String running = caseWithAction(panel);
+    String id = db.openCase(db.here());
+    db.run(tx -> HistoryRows.settle(tx, db.here(), id));
+    Function<LocalDate, List<String>> since =
+        day ->
+            new QueryRunner(
+                    db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
+                    .read(
+                        panel.user("manager"),
+                        request -> new ReviewSummaryQuery(request).readSince(day))
+                    .orElseThrow()
+                    .reviews()
+                    .stream()
+                    .map(ReviewSummary::reference)
+                    .toList();
+
+    assertThat(since.apply(AGREED)).containsExactly(HistoryRows.SETTLED, running);
+    assertThat(since.apply(AGREED.plusDays(1))).containsExactly(running);
+  }
+
+  @Test
+  void add_a_settled_case_to_the_tally_once_and_take_it_out_again(TestStore db) {
+    String id = db.openCase(db.here());
+    YearMonth month = YearMonth.from(HistoryRows.DAY);
+    Supplier<SummaryRepository.Timeliness> tally =
+        () ->
+            db.get(
+                tx ->
+                    tx.repository(SummaryRepository.class)
+                        .settledTimeliness(db.here(), month, month));
+
+    db.run(tx -> HistoryRows.settle(tx, db.here(), id));
+    db.run(tx -> HistoryRows.settle(tx, db.here(), id));
+    assertThat(tally.get()).isEqualTo(new SummaryRepository.Timeliness(1, 0));
+
+    CaseSummary withoutReviews = new CaseSummary(List.of(), Map.of(), false, Optional.empty());
+    db.run(
+        tx ->
+            tx.repository(SummaryRepository.class)
+                .put(db.here(), tx.cases().byId(db.here(), id).orElseThrow(), withoutReviews));
+    assertThat(tally.get()).isEqualTo(new SummaryRepository.Timeliness(0, 0));
+  }
+
+  @Test
   void say_who_may_open_a_row_and_count_a_conflict_of_interest(TestStore db) {
     PanelFixture panel = PanelFixture.appointed(db);
     panel.appoint("teacher", "schools", "agency", Optional.empty());
@@ -138,7 +188,10 @@ class ReviewSummaryQueryTest {
         .read(
             panel.user("manager"),
             request ->
-                request.tx().repository(SummaryRepository.class).current(request.partnership()))
+                request
+                    .tx()
+                    .repository(SummaryRepository.class)
+                    .current(request.partnership(), LocalDate.EPOCH))
         .orElseThrow()
         .get(subject);
   }

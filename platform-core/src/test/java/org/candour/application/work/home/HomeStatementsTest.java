@@ -77,7 +77,8 @@ class HomeStatementsTest {
         agency,
         Optional.empty(),
         due,
-        Stream.of(ActionStatus.State.values()).filter(state).findFirst().orElseThrow());
+        Stream.of(ActionStatus.State.values()).filter(state).findFirst().orElseThrow(),
+        Optional.empty());
   }
 
   @Test

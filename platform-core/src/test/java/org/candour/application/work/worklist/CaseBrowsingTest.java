@@ -28,7 +28,7 @@ class CaseBrowsingTest {
   }
 
   @Test
-  void counts_three_pages_ahead_for_a_member_and_everything_for_the_business_unit(TestStore db) {
+  void counts_three_pages_ahead(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     BulkCaseInserter.openCases(db, 0, 250); // half are the panel's
 
@@ -38,7 +38,12 @@ class CaseBrowsingTest {
     assertThat(page(at, "nurse", 2))
         .extracting(ListRows.Page::total, ListRows.Page::more)
         .containsExactly(125L, false);
-    assertThat(page(at, "manager", 1).total()).isEqualTo(250);
+    assertThat(page(at, "manager", 1))
+        .extracting(ListRows.Page::total, ListRows.Page::more)
+        .containsExactly(100L, true);
+    assertThat(page(at, "manager", 7))
+        .extracting(ListRows.Page::total, ListRows.Page::more)
+        .containsExactly(250L, false);
   }
 
   private static ListRows.Page<ListRows.CaseRow> page(PanelFixture at, String person, int number) {

@@ -188,7 +188,7 @@ class WorkListTest {
     assertTrue(all.get(0).overdue());
     List<Instant> days = all.stream().map(ListRows.WorkRow::dueBefore).toList();
     assertEquals(days.stream().sorted().toList(), days);
-    assertEquals(1, casework(db).lists().work(user, workFilter, 1).counts().overdue());
+    assertEquals(1, casework(db).lists().work(user, workFilter, 1).overdue());
   }
 
   @Test

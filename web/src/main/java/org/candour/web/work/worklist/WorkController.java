@@ -70,7 +70,7 @@ public class WorkController extends AbstractController {
   }
 
   private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {
-    ListRows.Work work = listService.work(caller.user(), filter, page);
+    ListRows.Tasks work = listService.work(caller.user(), filter, page);
     boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
     Page frame = Page.of(caller, MenuSection.WORK, "Tasks");
     return PageResponses.show(

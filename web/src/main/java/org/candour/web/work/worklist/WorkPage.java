@@ -52,7 +52,7 @@ public record WorkPage(
   }
 
   static WorkPage of(
-      ListRows.Work work,
+      ListRows.Tasks work,
       List<ListRows.OpenTask> undated,
       Caller caller,
       ListRows.WorkFilter filter,
@@ -67,13 +67,11 @@ public record WorkPage(
         List.of(
             new Link("All", list + query(mine, Due.ALL), filter.due() == Due.ALL),
             new Link(
-                "Overdue (" + Counts.capped(work.counts().overdue(), ListRows.COUNT_CAP) + ")",
+                "Overdue (" + Counts.capped(work.overdue(), ListRows.COUNT_CAP) + ")",
                 list + query(mine, Due.OVERDUE),
                 filter.due() == Due.OVERDUE),
             new Link(
-                "Due this week ("
-                    + Counts.capped(work.counts().dueThisWeek(), ListRows.COUNT_CAP)
-                    + ")",
+                "Due this week (" + Counts.capped(work.dueThisWeek(), ListRows.COUNT_CAP) + ")",
                 list + query(mine, Due.WEEK),
                 filter.due() == Due.WEEK)),
         oncePerTask(work.due().rows().stream().map(row -> row(row, caller, now)).toList()),

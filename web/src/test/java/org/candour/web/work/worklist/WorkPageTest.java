@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
-import org.candour.domain.time.AtInstant;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
@@ -21,15 +20,8 @@ class WorkPageTest {
   private final Caller caller = CasePageFixture.all().findFirst().orElseThrow().caller();
 
   private String render(long total, ListRows.WorkRow... rows) {
-    ListRows.Work work =
-        new ListRows.Work(
-            new ListRows.Counts(3, 1, 2),
-            new ListRows.Page<>(List.of(rows), 2, 25, total),
-            List.of(
-                new ListRows.MeetingRow(
-                    "b", "Body", "m", new AtInstant(CasePageFixture.NOW), 1, Optional.empty())),
-            List.of(),
-            List.of());
+    ListRows.Tasks work =
+        new ListRows.Tasks(1, 2, new ListRows.Page<>(List.of(rows), 2, 25, total));
     return TestPageRenderer.page(
         "worklist/work.vm",
         Page.of(caller, MenuSection.WORK, "Work"),

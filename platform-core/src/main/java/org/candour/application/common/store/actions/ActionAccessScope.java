@@ -47,4 +47,9 @@ public record ActionAccessScope(
     return answers.contains(row.agency())
         || (agencies.contains(row.agency()) && row.person().equals(Optional.of(person)));
   }
+
+  /** Returns a scope that leaves the check of each case to the caller. */
+  public ActionAccessScope inEveryCase() {
+    return new ActionAccessScope(person, true, parties, day, agencies, answers, leavers);
+  }
 }

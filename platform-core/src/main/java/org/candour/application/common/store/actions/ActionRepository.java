@@ -13,4 +13,10 @@ public interface ActionRepository {
 
   /** Lists the actions that the caller may see, soonest first. */
   List<ActionItem> list(PartnershipId partnership, ActionAccessScope scope, ActionFilter filter);
+
+  /**
+   * Returns up to {@code maximum} actions in any state that the caller is responsible for, in no
+   * order.
+   */
+  List<ActionItem> owned(PartnershipId partnership, ActionAccessScope scope, int maximum);
 }

@@ -1,6 +1,7 @@
 package org.candour.application.common.store.actions;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -10,6 +11,8 @@ import org.candour.engine.assessment.ActionStatus.State;
  *
  * @param type the type of review that it came from
  * @param by the due date
+ * @param source empty if it was not read, an earlier release wrote the row, or it has too many
+ *     entries
  */
 public record ActionRow(
     String caseId,
@@ -18,4 +21,13 @@ public record ActionRow(
     String agency,
     Optional<PersonId> person,
     LocalDate by,
-    State state) {}
+    State state,
+    Optional<Source> source) {
+  /**
+   * Where an action is in its case, so that a list can read it without the rest.
+   *
+   * @param framework the version that its review uses
+   * @param entries the sequence numbers of the entries that describe it
+   */
+  public record Source(String review, int framework, List<Long> entries) {}
+}

@@ -3,6 +3,7 @@ package org.candour.application.common.store.history;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Stores past reviews. It does not check access. */
@@ -24,6 +25,19 @@ public interface HistoryRepository {
   /** Deletes reviews with their items. */
   void delete(PartnershipId partnership, List<String> ids);
 
-  /** Like {@link #withoutText}, for those with an open action that was due before a day. */
-  List<PastReview> withActionsDueBefore(PartnershipId partnership, LocalDate day);
+  /** Like {@link #activeSince}, without the reviews' items. */
+  List<PastReview> activeWithoutItems(PartnershipId partnership, LocalDate day);
+
+  /**
+   * Returns the reviews that have an open action, without text and with only those actions.
+   *
+   * @param dueBefore leaves out the actions that were not due before this day
+   */
+  List<PastReview> withOpenActions(PartnershipId partnership, Optional<LocalDate> dueBefore);
+
+  /** Returns the extent of the reviews that count as such. */
+  SummaryRepository.Extent extent(PartnershipId partnership);
+
+  /** Notes the last day that can count each review, where an earlier release left it unknown. */
+  void markPeriods(PartnershipId partnership);
 }

@@ -32,6 +32,9 @@ public interface LearningRepository {
   /** Returns the cases that have sent a bulletin or arranged a learning event. */
   List<CaseRow> casesWithRequests(PartnershipId partnership);
 
+  /** Whether there is any bulletin, learning event or shared finding. */
+  boolean hasShared(PartnershipId partnership);
+
   /** Returns the cases that await an answer from one of these agencies. */
   List<CaseRow> casesAwaiting(PartnershipId partnership, Set<String> agencies);
 

@@ -27,12 +27,16 @@ public interface ProgressRepository {
   /** Returns the reviews of the given cases. */
   List<ReviewItem> ofCases(PartnershipId partnership, AccessScope scope, List<String> caseIds);
 
-  /** Returns up to {@code maximum} reviews of each of the phases, most urgent first. */
+  /** Returns up to {@code maximum} reviews of a phase, most urgent first. */
   List<ReviewItem> mostUrgent(
-      PartnershipId partnership,
-      AccessScope scope,
-      List<ReviewProgressRow.Phase> phases,
-      int maximum);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, int maximum);
+
+  /**
+   * Returns the case of each of up to {@code maximum} reviews in these phases, without checking
+   * access.
+   */
+  List<String> casesIn(
+      PartnershipId partnership, List<ReviewProgressRow.Phase> phases, int maximum);
 
   /** Counts the reviews in a phase, stopping at {@code maximum}. */
   long count(

@@ -10,6 +10,15 @@ import org.candour.engine.tasks.Task;
 
 /** The projection of every case's tasks. Queries cover only the cases that their scope can open. */
 public interface TaskRepository {
+  /** The most tasks that are counted with the first of them. */
+  int COUNT_CAP = 100;
+
+  /**
+   * The first tasks of a list.
+   *
+   * @param total how many there are; above {@link #COUNT_CAP}, only that there are more
+   */
+  record Found(List<OpenTaskItem> first, int total) {}
 
   /** Stores the tasks of a case, writing only those that have changed. */
   void replace(PartnershipId partnership, String caseId, List<Task> tasks);
@@ -26,7 +35,7 @@ public interface TaskRepository {
   /**
    * Returns the scope's own current tasks that are due within the filter's dates, soonest first.
    */
-  List<OpenTaskItem> dated(
+  Found dated(
       PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, int maximum);
 
   /** Counts what {@link #dated} finds, stopping at {@code maximum}. */
@@ -39,7 +48,7 @@ public interface TaskRepository {
    * @param own whether to return only the scope's own tasks. Only a scope with access to every case
    *     gets anyone else's
    */
-  List<OpenTaskItem> undated(
+  Found undated(
       PartnershipId partnership, AccessScope scope, boolean own, Instant now, int maximum);
 
   /** Returns the scope's own current tasks of these kinds, soonest first. */
