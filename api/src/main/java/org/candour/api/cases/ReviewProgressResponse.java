@@ -1,7 +1,7 @@
 package org.candour.api.cases;
 
 import java.util.Optional;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 
 /**
  * The stage and outcome of a review, in a list.

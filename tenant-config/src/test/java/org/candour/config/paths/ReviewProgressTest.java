@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.journal.ProgressProjector;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;

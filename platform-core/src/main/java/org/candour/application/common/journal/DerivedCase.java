@@ -1,7 +1,7 @@
 package org.candour.application.common.journal;
 
 import java.util.List;
-import org.candour.application.common.store.progress.CaseProgress;
+import org.candour.application.common.store.CaseProgress;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.domain.time.EventTime;
 
 /** The row types of the list pages. */

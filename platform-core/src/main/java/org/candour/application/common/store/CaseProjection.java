@@ -1,7 +1,6 @@
 package org.candour.application.common.store;
 
 import java.util.List;
-import org.candour.application.common.store.progress.CaseProgress;
 
 /** The rows that are derived from a case's journal at every entry, besides its own row. */
 public record CaseProjection(

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.MeetingRow;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.tasks.Task;
 

@@ -9,9 +9,9 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewFilter;
-import org.candour.application.common.store.progress.ReviewProgressRow;
 
 /** Lists cases by status and by the type, stage and outcome of their reviews. */
 record FilteredCaseQuery(WorkListQueries lists) {

@@ -19,7 +19,7 @@ import org.candour.application.common.store.ChangedCases;
 import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.PageOfCases;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.application.work.search.SearchCandidates;

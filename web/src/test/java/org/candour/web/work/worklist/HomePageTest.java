@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.commission.AssignedReview;

@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

@@ -1,5 +1,7 @@
 package org.candour.application.common.store.progress;
 
+import org.candour.application.common.store.ReviewProgressRow;
+
 /**
  * Criteria that one review of a case must all meet. An empty string is not applied.
  *

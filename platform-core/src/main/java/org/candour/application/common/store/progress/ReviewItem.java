@@ -1,6 +1,7 @@
 package org.candour.application.common.store.progress;
 
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReviewProgressRow;
 
 /**
  * A projected review with its case.

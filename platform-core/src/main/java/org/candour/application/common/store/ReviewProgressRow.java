@@ -1,4 +1,4 @@
-package org.candour.application.common.store.progress;
+package org.candour.application.common.store;
 
 import java.time.Instant;
 import java.time.LocalDate;

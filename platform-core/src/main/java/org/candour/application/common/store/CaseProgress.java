@@ -1,4 +1,4 @@
-package org.candour.application.common.store.progress;
+package org.candour.application.common.store;
 
 import java.util.List;
 import java.util.Optional;
