@@ -29,7 +29,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.access.CaseVisibilityFilter;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -40,6 +40,7 @@ import org.junit.jupiter.api.TestFactory;
  * Checks that the lists serve each person exactly what the journals give them, throughout a random
  * history. {@code platform-core/docs/database.md} describes it.
  */
+@Tag("simulation")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("Lists and the journal agree on access")
@@ -206,7 +207,12 @@ class ListAccessTest {
   private static boolean awaitsBlindPair(JournalSight sight) {
     return sight.isShown()
         && !sight.caller.canSeeAccessLog()
-        && CaseVisibilityFilter.hasPendingBlindSteps(sight.state.assessment());
+        && sight.state.assessment().reviews().stream().anyMatch(ListAccessTest::hasBlindStepToDo);
+  }
+
+  private static boolean hasBlindStepToDo(ReviewStatus review) {
+    return review.steps().stream()
+        .anyMatch(step -> review.type().blind().containsKey(step.step().id()) && !step.isDone());
   }
 
   private static boolean showsLess(Difference found) {

@@ -18,7 +18,7 @@ import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
