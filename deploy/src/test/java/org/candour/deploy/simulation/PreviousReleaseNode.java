@@ -28,6 +28,9 @@ final class PreviousReleaseNode {
   /** The last migration of the previous release. */
   private static final int SCHEMA = 89;
 
+  /** That release marks each case that it writes with a digest, which is never all zeros. */
+  private static final String OWN_DIGEST = "update review_case set derived = tag";
+
   private static final Path MIGRATIONS =
       Path.of("../platform-core/src/main/resources/db/migration");
   private static final Pattern TABLE = Pattern.compile("(create|alter) table (\\w+)");
@@ -95,7 +98,9 @@ final class PreviousReleaseNode {
             "create temporary table old_%1$s select %2$s, %3$s from %1$s"
                 .formatted(table, keys.get(table), String.join(", ", newColumns.get(table))));
       }
+      sql.execute("create temporary table tags_before select tag from review_case");
       write.run();
+      sql.execute(OWN_DIGEST + " where tag not in (select tag from tags_before)");
       clear(sql);
       for (String table : newTables) {
         sql.execute("insert into %1$s select * from old_%1$s".formatted(table));
@@ -117,6 +122,7 @@ final class PreviousReleaseNode {
     try (Connection connection = database.connect();
         Statement sql = connection.createStatement()) {
       clear(sql);
+      sql.execute(OWN_DIGEST);
       sql.execute("delete from case_summary");
     } catch (SQLException e) {
       throw new IllegalStateException(e);
