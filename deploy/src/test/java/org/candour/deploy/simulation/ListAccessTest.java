@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Checks that the lists serve each person exactly what the journals give them, throughout a random
- * history. {@code platform-core/docs/database.md} describes it.
+ * history. {@code platform-core/docs/lists.md} describes it.
  */
 @Tag("simulation")
 @Tag("sampled")

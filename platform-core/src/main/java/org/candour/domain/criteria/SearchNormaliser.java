@@ -25,14 +25,16 @@ public final class SearchNormaliser {
   private static final Pattern INNER_STOP =
       Pattern.compile("(?<![^\\s.])[^\\s.]++(?:\\.[^\\s.]++)++");
 
+  private static final Pattern MARKS = Pattern.compile("\\p{M}+");
+  private static final Pattern IGNORED = Pattern.compile("['’‘ʼ`´.]+");
+  private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
+
   private SearchNormaliser() {}
 
   /** Normalises a text to words separated by single spaces. */
   public static String of(String text) {
     String decomposed =
-        Normalizer.normalize(text, Normalizer.Form.NFKD)
-            .toLowerCase(Locale.ROOT)
-            .replaceAll("\\p{M}+", "");
+        MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT)).replaceAll("");
     String letters =
         decomposed.chars().allMatch(c -> c < 128)
             ? decomposed
@@ -41,7 +43,7 @@ public final class SearchNormaliser {
                 .mapToObj(Character::toString)
                 .map(c -> TRANSLITERATIONS.getOrDefault(c, c))
                 .collect(Collectors.joining());
-    return letters.replaceAll("['’‘ʼ`´.]+", "").replaceAll("[^\\p{L}\\p{N}]+", " ").strip();
+    return SEPARATORS.matcher(IGNORED.matcher(letters).replaceAll("")).replaceAll(" ").strip();
   }
 
   /** Returns whether each search term is a prefix of a word in the text, in any order. */
