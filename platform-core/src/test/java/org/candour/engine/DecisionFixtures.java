@@ -77,6 +77,10 @@ public final class DecisionFixtures {
   }
 
   static Step scrutiny() {
+    return scrutiny(NoResponseRule.WAITS);
+  }
+
+  static Step scrutiny(NoResponseRule silence) {
     return EndorsementFixture.of(
         "scrutiny",
         "Scrutineer's answer",
@@ -103,7 +107,7 @@ public final class DecisionFixtures {
                 EndorsementOutcome.Effect.RETURNS,
                 OutcomeEffect.none(),
                 Set.of())),
-        NoResponseRule.WAITS);
+        silence);
   }
 
   static Step national() {

@@ -39,6 +39,7 @@ import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.EscalationPathFixture;
 import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.RecurringDuty;
@@ -108,6 +109,20 @@ public final class Northshire {
     List<Step> steps =
         plain.steps().stream()
             .map(step -> step.id().equals("returns") ? DutyBuilder.withManagerApproval(step) : step)
+            .toList();
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+  }
+
+  /** The first version, in which the scrutineer's silence counts as agreement. */
+  public static Framework deemingAgreement() {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    List<Step> steps =
+        plain.steps().stream()
+            .map(
+                step ->
+                    step.id().equals("scrutiny")
+                        ? DecisionFixtures.scrutiny(NoResponseRule.AGREES)
+                        : step)
             .toList();
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }

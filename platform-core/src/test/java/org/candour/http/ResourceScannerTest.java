@@ -10,7 +10,8 @@ class ResourceScannerTest {
   @Test
   void finds_annotated_classes_and_adds_the_shared_providers() {
     assertThat(ResourceScanner.scan(ResourceScanner.class, String.class))
-        .containsExactly(EndpointNameFilter.class, SecurityLogFilter.class, String.class);
+        .containsExactly(
+            AdmissionFilter.class, EndpointNameFilter.class, SecurityLogFilter.class, String.class);
   }
 
   @Test

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.TemplateParameters;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.config.calendar.BankHolidays;
@@ -56,16 +55,11 @@ class ListAccessTest {
   /** Where the lists are known to disagree with the journal. */
   private static final Map<String, Predicate<Difference>> EXCEPTIONS =
       Map.of(
-          "deadlines are listed before the declarations are made",
-          found ->
-              found.isIn(Aspect.DEADLINES, Aspect.NEXT_DUE)
-                  && found.anySight(JournalSight::mustDeclare),
-          "while a blind pair is incomplete, full readers are listed only their own part",
+          "while a blind pair is incomplete, a deadline could reveal an outcome, so lists show less",
           found -> found.anySight(ListAccessTest::awaitsBlindPair) && showsLess(found),
-          "the scrutineer's lists use tasks that the case shows only to the business unit",
+          "reviews are ordered by all their tasks, including those shown only to the business unit",
           found ->
-              found.isIn(Aspect.URGENCY, Aspect.EVERYONES_UNDATED_TASKS)
-                  && found.anySight(sight -> sight.caller.role() == PrimaryRole.SCRUTINEER),
+              found.isIn(Aspect.URGENCY) && found.anySight(sight -> !sight.caller.inBusinessUnit()),
           "a leaver's tasks are not reassigned until the hourly job",
           found ->
               found.isIn(
@@ -220,12 +214,7 @@ class ListAccessTest {
         || found.extra().equals(List.of("open actions | false"))
         || (found.extra().isEmpty()
             && found.isIn(
-                Aspect.CASE_PROGRESS,
-                Aspect.URGENCY,
-                Aspect.DEADLINES,
-                Aspect.LIVE_REVIEW,
-                Aspect.LIVE_NEXT_TASK,
-                Aspect.OVERVIEW));
+                Aspect.DEADLINES, Aspect.LIVE_REVIEW, Aspect.LIVE_NEXT_TASK, Aspect.OVERVIEW));
   }
 
   private static boolean anAppointmentEndsNow(CaseState state) {

@@ -34,7 +34,9 @@ public final class SearchNormaliser {
   /** Normalises a text to words separated by single spaces. */
   public static String of(String text) {
     String decomposed =
-        MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT)).replaceAll("");
+        MARKS
+            .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT))
+            .replaceAll("");
     String letters =
         decomposed.chars().allMatch(c -> c < 128)
             ? decomposed

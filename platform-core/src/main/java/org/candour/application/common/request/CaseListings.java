@@ -82,13 +82,14 @@ public record CaseListings(RequestContext request) {
   }
 
   /**
-   * Narrows the scope of a caller who does not see every case to those of these that they can open.
+   * Narrows the scope of a caller who does not see every case to those of these that they can open
+   * and have made their declarations in.
    */
   public AccessScope narrow(AccessScope scope, Collection<Listed> cases) {
     AccessProfile caller = request.accessProfile();
     return scope.among(
         cases.stream()
-            .filter(this::opens)
+            .filter(listed -> opens(listed) && !awaitsDeclaration(listed))
             .collect(
                 Collectors.toMap(
                     listed -> listed.row().id(),
@@ -99,17 +100,22 @@ public record CaseListings(RequestContext request) {
   }
 
   /**
-   * Narrows a scope to the cases that a query can meet, if they are few. That costs less than
-   * checking the parties of each row.
+   * Narrows a scope to the cases that a query can meet. If they are few, that costs less than
+   * checking the parties of each row. If they are many, it is done only to apply declarations,
+   * which the parties do not show.
    *
    * @param candidates returns up to a given number of their ids
    */
-  public AccessScope narrowIfFew(AccessScope scope, IntFunction<List<String>> candidates) {
+  public AccessScope narrow(AccessScope scope, IntFunction<List<String>> candidates) {
     if (scope.everyCase()) {
       return scope;
     }
-    List<String> ids = candidates.apply(FEW_CASES + 1);
-    return ids.size() > FEW_CASES ? scope : narrow(scope, of(ids).values());
+    int maximum =
+        request.caller().framework().access().declarations().isEmpty()
+            ? FEW_CASES + 1
+            : Integer.MAX_VALUE;
+    List<String> ids = candidates.apply(maximum);
+    return ids.size() == maximum ? scope : narrow(scope, of(ids).values());
   }
 
   /** Projects again the cases that time alone has changed. Call it before reading a list. */

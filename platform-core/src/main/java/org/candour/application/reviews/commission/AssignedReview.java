@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -57,11 +58,19 @@ public record AssignedReview(
             .map(CaseRow::id)
             .toList();
     Map<String, CaseListings.Listed> cases = request.listings().of(ids);
+    Map<String, Set<String>> reviews = new HashMap<>();
+    cases.forEach(
+        (id, listed) ->
+            reviews.put(
+                id,
+                listed.listing().reviewers().stream()
+                    .map(ReviewerWork::review)
+                    .collect(Collectors.toSet())));
     Map<String, List<ListRows.ReviewLine>> progress = new HashMap<>();
     request
         .tx()
         .repository(ProgressRepository.class)
-        .ofCases(request.partnership(), request.listings().narrow(asReviewer, cases.values()), ids)
+        .ofCases(request.partnership(), asReviewer.among(reviews), ids)
         .forEach(
             item ->
                 progress

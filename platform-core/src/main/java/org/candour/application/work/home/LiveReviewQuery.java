@@ -51,7 +51,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     ProgressRepository progress = request().tx().repository(ProgressRepository.class);
     int maximum = to.everyCase() ? ROWS : FEW_ROWS;
     AccessScope live =
-        request().listings().narrowIfFew(to, limit -> progress.casesIn(partnership, LIVE, limit));
+        request().listings().narrow(to, limit -> progress.casesIn(partnership, LIVE, limit));
     List<ReviewItem> urgent = new ArrayList<>();
     long total = 0;
     for (Phase phase : LIVE) {

@@ -36,7 +36,7 @@ sealed interface DatedWork {
     AccessScope narrowed =
         request
             .listings()
-            .narrowIfFew(
+            .narrow(
                 scope.owing(lists.callerOwnerCodes()),
                 maximum -> request.tx().dueDates().cases(request.partnership(), maximum));
     return new Deadlines(

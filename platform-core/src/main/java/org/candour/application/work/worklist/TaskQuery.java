@@ -7,6 +7,7 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 
 /**
  * Lists current tasks across the cases that the caller can open.
@@ -29,7 +30,7 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
     TaskRepository.Found found =
         repository().undated(request.partnership(), scope, own, request.now(), maximum);
     return new ListRows.Page<>(
-        rows(found.first()),
+        rows(found.first().stream().filter(item -> maySee(item.task())).toList()),
         1,
         maximum,
         Math.min(found.total(), TaskRepository.COUNT_CAP),
@@ -55,6 +56,11 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
   public boolean isOwn(Task task) {
     return scope.responsibleParty().contains(task.owner().code())
         && !(scope.everyCase() && task.kind().isForAgency());
+  }
+
+  /** Returns whether the caller may know of a task in a review that they read. */
+  boolean maySee(Task task) {
+    return request.caller().inBusinessUnit() || VisibleTask.isCommonKnowledge(task) || isOwn(task);
   }
 
   private List<OpenTaskItem> items(Task.Kind... kinds) {
