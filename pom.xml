@@ -110,6 +110,8 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.27.0</google-java-format.version>
+    <!-- a commit limits the formatter to the files that differ from it -->
+    <format.since>NONE</format.since>
     <!-- These checks only concern libraries that the project does not use, yet each visits all the code: Android, AutoValue,
          Dagger, Flogger, Guava, Guice, Joda-Time, JUnit 3 and 4, Mockito, Protocol Buffers, RxJava, SWIG, Truth, and the compiler's
          and Error Prone's own APIs and annotations. When you add such a library, take its checks off this list. -->
@@ -738,6 +740,7 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>2.44.5</version>
         <configuration>
+          <ratchetFrom>${format.since}</ratchetFrom>
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>

@@ -189,7 +189,7 @@ class DesignLoadBenchmark {
     try (LoadGenerator load = new LoadGenerator(node.users(aimUsers), EVERY, Duration.ZERO)) {
       sleep(duration.dividedBy(6)); // the added users have other roles, whose code is still cold
       LoadResult result = measure(node, load, duration.dividedBy(2));
-      result.print(aimUsers + " users, with packs and imports");
+      result.print(aimUsers + " users, with the same work");
       printVerdict("aim", result);
       progress("reminders have reached " + node.jobs().partnershipsVisited() + " partnerships");
       softly.assertThat(result.errors()).as("errors of %d users", aimUsers).isEmpty();
