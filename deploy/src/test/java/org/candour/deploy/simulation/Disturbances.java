@@ -181,7 +181,8 @@ final class Disturbances {
             blindStep,
             Optional.empty(),
             Optional.of("Improve procedure " + written + "."),
-            actions));
+            actions,
+            Optional.of(Answers.TEXT)));
     for (ActionStatus action :
         CaseState.read(world, state.reference()).assessment().plan().actions()) {
       if (state.assessment().plan().action(action.action()).isEmpty()) {

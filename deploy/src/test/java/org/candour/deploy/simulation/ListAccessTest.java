@@ -60,6 +60,11 @@ class ListAccessTest {
           "reviews are ordered by all their tasks, including those shown only to the business unit",
           found ->
               found.isIn(Aspect.URGENCY) && found.anySight(sight -> !sight.caller.inBusinessUnit()),
+          "the menu has no Actions for someone who sees only other people's closed ones",
+          found ->
+              found.isIn(Aspect.ACTIONS_IN_MENU)
+                  && found.extra().equals(List.of("false"))
+                  && !found.anySight(ListAccessTest::seesLiveAction),
           "a leaver's tasks are not reassigned until the hourly job",
           found ->
               found.isIn(
@@ -207,6 +212,11 @@ class ListAccessTest {
   private static boolean hasBlindStepToDo(ReviewStatus review) {
     return review.steps().stream()
         .anyMatch(step -> review.type().blind().containsKey(step.step().id()) && !step.isDone());
+  }
+
+  private static boolean seesLiveAction(JournalSight sight) {
+    return sight.actions().stream()
+        .anyMatch(action -> action.state().isOpen() || action.state().waits());
   }
 
   private static boolean showsLess(Difference found) {

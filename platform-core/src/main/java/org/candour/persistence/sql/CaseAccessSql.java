@@ -99,7 +99,8 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
   /**
    * That they read a review in full.
    *
-   * @param review the column that holds the id of the review
+   * @param review the column that holds the id of the review. It is empty for what belongs to the
+   *     whole case, which a full reader of any review reads
    */
   String reads(String column, String review, List<Object> values) {
     if (to.everyCase() || to.parties().isEmpty()) {
@@ -119,8 +120,9 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
     return "(select 1 from case_party q force index (primary) where q.partnership = ? and q.case_id = "
         + column
         // not concat(?, review): MySQL refuses to mix a parameter's collation with the column's
-        + " and q.party like ? and substring_index(substring_index(q.party, ':', 2), ':', -1) = "
+        + " and q.party like ? and "
         + review
+        + " in ('', substring_index(substring_index(q.party, ':', 2), ':', -1))"
         + " and substring(q.party, char_length(substring_index(q.party, ':', 2)) + 2) in ("
         + Sql.placeholders(to.parties())
         + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";

@@ -15,6 +15,7 @@ import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.tasks.CaseTasks;
 import org.candour.persistence.jpa.OptionalKeyColumns;
 import org.candour.persistence.jpa.SqlTimestamps;
 
@@ -190,12 +191,14 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
         to.responsibleParty().isEmpty()
             ? "false"
             : "owes in (" + Sql.placeholders(to.responsibleParty()) + ")";
+    // only those who read every case are told that an entry must be checked again
+    values.add(CaseTasks.RECHECK);
     return open
         + " and ("
         + own
-        + " or "
+        + " or (due.step <> ? and "
         + cases.reads("due.subject", "due.review", values)
-        + " or "
+        + ") or "
         + ofNoCase
         + ")";
   }

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.journal.ListingProjector;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseListing;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ListingRepository;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
@@ -94,7 +96,9 @@ public record CaseListings(RequestContext request) {
                 Collectors.toMap(
                     listed -> listed.row().id(),
                     listed ->
-                        listed.access().readers().keySet().stream()
+                        Stream.concat(
+                                Stream.of(ReviewType.OF_CASE),
+                                listed.access().readers().keySet().stream())
                             .filter(review -> listed.access().reads(caller, review))
                             .collect(Collectors.toSet()))));
   }
