@@ -151,7 +151,7 @@ final class InProcessPages {
     return created;
   }
 
-  /** Stands in for a part of the server. A method without an answer returns null. */
+  /** Creates a stub that returns a fixed value for each named method, and otherwise null. */
   private static <T> T answering(Class<T> type, Map<String, Object> answers) {
     return type.cast(
         Proxy.newProxyInstance(

@@ -18,7 +18,7 @@ import org.candour.engine.documents.ReviewDocuments;
 /**
  * What awaits the reviewer of one review.
  *
- * @param reviewers the party codes of whoever is its reviewer
+ * @param reviewers the party codes of the appointed reviewers
  * @param requests how many written requests await a reply
  * @param replyBy the earliest day by which one of them is due
  * @param comments how many comments on their drafts await an answer
