@@ -1,8 +1,7 @@
--- What lists need to know of a case without assessing it. It applies while listing_tag equals tag.
+-- What lists need to know of a case without assessing it. It applies while `derived` is all zeros.
 -- projected_until is when time alone may next change the case's projections.
 alter table review_case
   add column listing mediumblob null invisible,
-  add column listing_tag varbinary(64) null invisible,
   add column projected_until datetime(6) null invisible,
   add key review_case_projected_until (partnership, projected_until),
   add key review_case_next_due (partnership, next_due_at);

@@ -69,6 +69,22 @@ final class JournalSight {
     return state.assessment().concluded() ? "concluded" : "open";
   }
 
+  /** Is the same for two people whose lists should have the same rows, apart from their names. */
+  String outline() {
+    return List.of(
+            caller.role(),
+            open,
+            mustDeclare(),
+            isBlinded(),
+            Engine.access(state.file()).excluded().containsKey(person()),
+            reviews().stream().map(ReviewStatus::review).toList(),
+            deadlines().stream().map(StepDeadline::step).toList(),
+            ownTasks().stream().map(Task::step).toList(),
+            actions().size(),
+            ownActions().size())
+        .toString();
+  }
+
   /** A name is for the business unit. Initials wait for any declarations that the policy has. */
   String subject() {
     CaseSubject subject = CaseSubject.of(state.assessment().facts());

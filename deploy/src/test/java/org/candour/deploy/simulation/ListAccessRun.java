@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -162,20 +163,28 @@ final class ListAccessRun {
             .map(reference -> CaseState.read(world, reference).reassessed(world.clock().instant()))
             .toList();
     ProgressFilter filter = FILTERS.get(comparisons++ % FILTERS.size());
+    Set<List<String>> compared = new HashSet<>();
     // in a random order, because one person's request may repair a projection for the next
     for (PersonId person : world.dice().shuffled(people)) {
       List<JournalSight> sights =
           callerOf(person).stream()
               .flatMap(caller -> states.stream().map(state -> new JournalSight(state, caller)))
               .toList();
-      note(sights);
-      ListComparison lists = new ListComparison(world, world.cast().user(person), sights, filter);
-      served.addAll(lists.servedAspects());
-      for (Difference difference : lists.differences()) {
-        if (!isKnown.test(difference)) {
-          throw new AssertionError(
-              "After “%s”, for %s: %s".formatted(log.get(log.size() - 1), person, difference));
-        }
+      // of those who should see the same, another is chosen at each step
+      if (compared.add(sights.stream().map(JournalSight::outline).toList())) {
+        compare(person, sights, filter);
+      }
+    }
+  }
+
+  private void compare(PersonId person, List<JournalSight> sights, ProgressFilter filter) {
+    note(sights);
+    ListComparison lists = new ListComparison(world, world.cast().user(person), sights, filter);
+    served.addAll(lists.servedAspects());
+    for (Difference difference : lists.differences()) {
+      if (!isKnown.test(difference)) {
+        throw new AssertionError(
+            "After “%s”, for %s: %s".formatted(log.get(log.size() - 1), person, difference));
       }
     }
   }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestFactory;
  * Checks that the lists serve each person exactly what the journals give them, throughout a random
  * history. {@code platform-core/docs/lists.md} describes it.
  */
-@Tag("simulation")
+@Tag("lists")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("Lists and the journal agree on access")

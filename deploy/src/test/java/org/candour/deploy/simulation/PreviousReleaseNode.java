@@ -31,6 +31,9 @@ final class PreviousReleaseNode {
   /** That release marks each case that it writes with a digest, which is never all zeros. */
   private static final String OWN_DIGEST = "update review_case set derived = tag";
 
+  /** Changes when a case gains an entry, or its deadlines are recalculated for a new calendar. */
+  private static final String VERSION = "tag, reckoned_by";
+
   private static final Path MIGRATIONS =
       Path.of("../platform-core/src/main/resources/db/migration");
   private static final Pattern TABLE = Pattern.compile("(create|alter) table (\\w+)");
@@ -98,9 +101,9 @@ final class PreviousReleaseNode {
             "create temporary table old_%1$s select %2$s, %3$s from %1$s"
                 .formatted(table, keys.get(table), String.join(", ", newColumns.get(table))));
       }
-      sql.execute("create temporary table tags_before select tag from review_case");
+      sql.execute("create temporary table cases_before select " + VERSION + " from review_case");
       write.run();
-      sql.execute(OWN_DIGEST + " where tag not in (select tag from tags_before)");
+      sql.execute(OWN_DIGEST + " where (" + VERSION + ") not in (select * from cases_before)");
       clear(sql);
       for (String table : newTables) {
         sql.execute("insert into %1$s select * from old_%1$s".formatted(table));

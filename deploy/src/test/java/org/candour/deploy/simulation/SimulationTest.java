@@ -54,6 +54,7 @@ class SimulationTest {
 
   @TestFactory
   @Tag("long")
+  @Tag("under-way")
   Stream<DynamicTest> that_was_added_while_under_way() {
     return inEachPolicy(
         (policy, seed) ->

@@ -15,13 +15,18 @@ import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The JDBC repository for the listings in {@code review_case}. */
 public record SqlListingRepository(Sql sql) implements ListingRepository {
+  private static final String CURRENT =
+      "(derived <=> " + CaseProjectionWriter.WRITTEN_WHOLE + " and listing is not null)";
+
   @Override
   public List<CaseAndListing> of(PartnershipId partnership, Collection<String> caseIds) {
     List<CaseAndListing> found = new ArrayList<>();
     for (List<String> batch : Sql.batches(List.copyOf(caseIds))) {
       found.addAll(
           sql.query(
-              "select c.*, if(c.listing_tag = c.tag, c.listing, null) as current_listing"
+              "select c.*, if("
+                  + CURRENT
+                  + ", c.listing, null) as current_listing"
                   + " from review_case c force index (primary) where c.partnership = ? and c.id in ("
                   + Sql.placeholders(batch)
                   + ")",
@@ -49,7 +54,9 @@ public record SqlListingRepository(Sql sql) implements ListingRepository {
       PartnershipId partnership, Instant now, String afterId, int maximum) {
     return sql.query(
         "select * from review_case where partnership = ? and id > ?"
-            + " and (not (listing_tag <=> tag) or projected_until <= ?) order by id limit ?",
+            + " and (not "
+            + CURRENT
+            + " or projected_until <= ?) order by id limit ?",
         SqlCaseRepository::row,
         List.of(partnership.value(), afterId, SqlTimestamps.forComparison(now), maximum));
   }

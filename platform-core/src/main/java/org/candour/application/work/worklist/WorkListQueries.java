@@ -246,6 +246,8 @@ public record WorkListQueries(RequestContext request) {
     request.data().history().versions().stream()
         .flatMap(version -> Stream.concat(recurringOwners(version), stepOwners(version)))
         .distinct() // most steps share a few owners
+        // only the agencies that a review asks owe such a step, each under its own code
+        .filter(owner -> !(owner instanceof Owner.ByAgency))
         .filter(owner -> owner.isHeldBy(request.person(), today, seats))
         .forEach(owner -> ownerCodes.add(owner.code()));
     return ownerCodes;

@@ -76,7 +76,7 @@ class OutdatedProjectionsTest {
     db.withSql(
         sql ->
             sql.update(
-                "update review_case set listing_tag = null where partnership = ?",
+                "update review_case set derived = 'previous' where partnership = ?",
                 db.here().value()));
     assertThat(stored(db, decided).listing()).isEmpty();
 

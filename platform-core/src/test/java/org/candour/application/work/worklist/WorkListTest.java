@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
@@ -25,6 +26,7 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
@@ -40,6 +42,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 import org.candour.persistence.OnDatabase;
@@ -142,6 +145,51 @@ class WorkListTest {
     assertEquals(2, first.pages());
     assertTrue(first.rows().stream().allMatch(ListRows.WorkRow::mine));
     assertEquals(90, casework(db).lists().work(user, false, 1).due().total());
+  }
+
+  @Test
+  void shows_a_full_reader_the_cases_own_deadlines_but_not_what_must_be_checked_again(
+      TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    replaceDeadlines(
+        decided,
+        due(Optional.empty(), "notice", "post:director"),
+        due(Optional.empty(), CaseTasks.RECHECK, JournalWriter.UNIT));
+
+    assertEquals(List.of("notice"), stepsShown(decided, "nurse"));
+    assertEquals(List.of("notice", CaseTasks.RECHECK), stepsShown(decided, "manager"));
+  }
+
+  @Test
+  void shows_an_agency_no_deadline_of_a_request_that_names_no_agency_yet(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    Optional<String> review = Optional.of("review-1");
+    replaceDeadlines(
+        decided, due(review, "own", "agency:police"), due(review, "unnamed", "involved"));
+
+    assertEquals(List.of("own"), stepsShown(decided, "officer"));
+  }
+
+  private static DueRow due(Optional<String> review, String step, String owes) {
+    return new DueRow(review, "NS-X", step, owes, 0, "1@" + NOW, NOW, "open");
+  }
+
+  private static void replaceDeadlines(DecidedCase decided, DueRow... rows) {
+    TestStore db = decided.at().db();
+    db.run(
+        tx -> {
+          String id = tx.cases().byReference(db.here(), decided.reference()).orElseThrow().id();
+          tx.dueDates().replace(db.here(), id, List.of());
+          tx.dueDates().replace(db.here(), id, List.of(rows));
+        });
+  }
+
+  private static List<String> stepsShown(DecidedCase decided, String person) {
+    ListService lists = decided.at().casework().lists();
+    return lists.work(decided.at().user(person), false, 1).due().rows().stream()
+        .flatMap(row -> row.task().stream())
+        .map(ListRows.Task::step)
+        .toList();
   }
 
   @Test
