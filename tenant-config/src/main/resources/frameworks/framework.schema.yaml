@@ -71,7 +71,7 @@ x-key-groups:
   # Skipped when a national rule is compared: they are presentation, or are compared on the parsed step.
   neutral: [guidance, name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, milestone,
     concept, counts as, otherwise, report, register, columns, reference prefix, reminders, notice says, template,
-    prefill, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
+    prefill, means, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
   # Adding one relaxes a rule.
   relaxing: [replaced by, done with, when, for, unless answered, needed until, only who answered, until, closes]
   # Lists that are stricter for being longer.
@@ -646,6 +646,20 @@ $defs:
         description: Hint text for the person answering.
         $ref: '#/$defs/text'
         examples: [Say “none” if there is none.]
+      means:
+        title: What is the answer?
+        x-first: true
+        x-example: Agencies that are asked for information see only what identifies the subject. Names, dates and addresses are
+          looked for before anything is published.
+        description: What the answer is, and whose. It decides what asked agencies see and what the name check looks for.
+        enum: [name of the subject, other names of the subject, date of birth of the subject, address of the subject,
+          postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
+          disability of the subject, whether the subject died, date of death of the subject,
+          whether the subject was seriously harmed, something else about the subject, date of the incident,
+          account of what happened, how people are being kept safe, parallel proceedings, name of someone in the case,
+          date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
+          reference number of someone in the case, name of a school or care setting, something else]
+        examples: [name of someone in the case]
       personal:
         title: Is the answer personal data that may need to be erased?
         description: Whether the answer is personal data that can be erased. The default is yes, and text always is.
@@ -745,6 +759,20 @@ $defs:
         description: Hint text for the person answering.
         $ref: '#/$defs/text'
         examples: [Say “none” if there is none.]
+      means:
+        title: What is the answer?
+        x-first: true
+        x-example: Agencies that are asked for information see only what identifies the subject. Names, dates and addresses are
+          looked for before anything is published.
+        description: What the answer is, and whose. It decides what asked agencies see and what the name check looks for.
+        enum: [name of the subject, other names of the subject, date of birth of the subject, address of the subject,
+          postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
+          disability of the subject, whether the subject died, date of death of the subject,
+          whether the subject was seriously harmed, something else about the subject, date of the incident,
+          account of what happened, how people are being kept safe, parallel proceedings, name of someone in the case,
+          date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
+          reference number of someone in the case, name of a school or care setting, something else]
+        examples: [name of someone in the case]
       personal:
         title: Is the answer personal data that may need to be erased?
         description: Whether the answer is personal data that can be erased. The default is yes, and text always is.
@@ -962,6 +990,7 @@ $defs:
             - required: [takes]
             - required: [one of]
             - required: [hint]
+            - required: [means]
             - required: [personal]
             - required: [repeats]
             - required: [up to]

@@ -44,7 +44,8 @@ public class PreviousReferralsResource extends AbstractResource {
   public CaseSearchResponse find(JsonRequest json) {
     Caller caller = caller();
     Facts facts =
-        new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(json, "facts"));
+        new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(json, "facts"))
+            .meaning(caller.framework().meanings());
     Optional<ReferralCommand.ReferredFamily> family =
         FamilyCommandParser.referred(json, caller.framework());
     List<Map<String, Value>> relatives =

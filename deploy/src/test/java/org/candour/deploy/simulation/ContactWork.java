@@ -71,6 +71,6 @@ record ContactWork(Visit visit) {
   }
 
   private static Contacts contacts(CaseView view) {
-    return Contacts.of(Journal.of(view.history()));
+    return Contacts.of(Journal.of(view.history()), view.assessment().facts().meanings());
   }
 }

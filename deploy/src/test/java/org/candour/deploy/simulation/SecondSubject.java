@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.FamilyCommand;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.time.OnDate;
@@ -36,7 +36,7 @@ record SecondSubject(World world, CaseState state) {
   private String add(Facts first) {
     Map<String, Value> details = new HashMap<>();
     details.put(FamilyFields.NAME, new Value.Text("Tamsin Zedwick"));
-    CaseSubject.dateOfBirth(first).ifPresent(born -> details.put(FamilyFields.BORN, born));
+    first.dateOf(Meaning.SUBJECT_BIRTH).ifPresent(born -> details.put(FamilyFields.BORN, born));
     List<FamilyMember> relatives =
         execute(new FamilyCommand.AddRelative(details)).family().relatives();
     String member = relatives.get(relatives.size() - 1).id();
@@ -65,7 +65,7 @@ record SecondSubject(World world, CaseState state) {
     Map<String, Value> facts = new TreeMap<>();
     same.forEach(
         (id, value) -> {
-          if (Family.asksAboutDeath(id)) {
+          if (world.framework().meanings().of(id) == Meaning.SUBJECT_DIED) {
             facts.put(id, new Value.YesNo(false));
           } else if (value instanceof Value.YesNo && !world.dice().oneIn(4)) {
             facts.put(id, world.dice().oneIn(3) ? new Value.YesNo(world.dice().oneIn(2)) : value);

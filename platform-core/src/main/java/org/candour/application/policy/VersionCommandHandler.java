@@ -10,6 +10,7 @@ import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.ListingRepository;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.common.store.policy.DraftRow;
@@ -22,6 +23,7 @@ import org.candour.application.messaging.mail.PolicyNotifier.News;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
@@ -89,6 +91,12 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
         .tx()
         .partnerships()
         .withdraw(queries.partnership(), withdrawVersion.version(), context.now());
+    queries
+        .request()
+        .data()
+        .history()
+        .version(withdrawVersion.version())
+        .ifPresent(this::expireListingsIfMeaningsDiffer);
     VersionQueries.of(queries).all().stream()
         .filter(
             versionView ->
@@ -302,7 +310,9 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
       throw new IllegalStateException("The submitted policy text differs from the stored text");
     }
     // This also checks that it still parses, in case the service was upgraded.
-    RollingUpgrade.requireReadable(queries.texts().framework(text), context.tx());
+    Framework approved = queries.texts().framework(text);
+    RollingUpgrade.requireReadable(approved, context.tx());
+    expireListingsIfMeaningsDiffer(approved);
     queries
         .request()
         .tx()
@@ -316,6 +326,20 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
         .saveExamples(queries.partnership(), approveVersion.version(), policy.examples());
     queries.store().update(queries.partnership(), draft.withState(State.PUBLISHED));
     return approveVersion.version();
+  }
+
+  /** Lists show whom a case is about, which depends on what its facts mean. */
+  private void expireListingsIfMeaningsDiffer(Framework changed) {
+    List<Framework> others =
+        queries.request().data().history().versions().stream()
+            .filter(version -> version.version() != changed.version())
+            .toList();
+    if (!new FrameworkHistory(others).meanings().equals(changed.meanings())) {
+      context
+          .tx()
+          .repository(ListingRepository.class)
+          .expireAll(queries.partnership(), context.now());
+    }
   }
 
   /** Reopens a returned draft, or sets it aside if another draft has been opened since. */

@@ -18,6 +18,7 @@ import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.policy.VersionView.Status;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -113,6 +114,14 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         && history.versions().stream()
             .anyMatch(
                 framework -> framework.inForceFrom().isAfter(LondonTime.dayOf(request.now())));
+  }
+
+  /** Counts, for the business unit, the questions whose meaning the latest version leaves open. */
+  public static int ambiguousQuestions(RequestContext request) {
+    List<Framework> versions = request.data().history().versions();
+    return request.caller().inBusinessUnit()
+        ? versions.get(versions.size() - 1).ambiguousQuestions().size()
+        : 0;
   }
 
   private UpcomingVersions ahead(TenantUser user) {

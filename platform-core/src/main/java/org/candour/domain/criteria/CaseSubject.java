@@ -2,15 +2,9 @@ package org.candour.domain.criteria;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,25 +12,13 @@ import java.util.stream.Stream;
 import org.candour.domain.rule.Plural;
 
 /**
- * The person that a case is about, as far as its facts show. Frameworks do not mark which fact
- * holds the name, so it is recognised by id, such as “name”, “child-name”, “name-of-the-adult” or
- * “also-known-as”.
+ * The person that a case is about, as far as its facts show.
  *
  * @param names the names as entered, with any alias last
  * @param born the date of birth as text; empty if unknown
  * @param others the further subjects, if this is the first of several
  */
 public record CaseSubject(List<String> names, Optional<String> born, List<CaseSubject> others) {
-  private static final Pattern NAME =
-      Pattern.compile(
-          "name|(?=.*\\bnames?\\b).*\\b(child|baby|infant|adult|person|subject)s?\\b.*|.*\\bknown-as\\b.*");
-
-  private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
-  private static final Pattern IDENTIFIER =
-      Pattern.compile("((home|child|adult|person|subject)-)?(address|postcode|sex|nhs-number)");
-  private static final Comparator<String> ALIASES_LAST =
-      Comparator.comparing((String id) -> id.endsWith("known-as"))
-          .thenComparing(Comparator.naturalOrder());
   private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}]+");
 
   /** The maximum total length of the names stored for lists, in characters. */
@@ -60,16 +42,6 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     return Stream.concat(Stream.of(new CaseSubject(names, born)), others.stream()).toList();
   }
 
-  /** Whether this fact holds the person's own name, rather than an alias. */
-  public static boolean isName(String fact) {
-    return NAME.matcher(fact).matches() && !fact.contains("known-as");
-  }
-
-  /** Whether this fact holds a date of birth. */
-  public static boolean isBirth(String fact) {
-    return BORN.matcher(fact).matches();
-  }
-
   /** Returns "A", "A and B" or "A and 11 others"; empty if no name is known. */
   public String label() {
     return summarise(person -> person.names.stream().findFirst().orElse(""));
@@ -85,18 +57,6 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
         + (others.size() == 1 && known.size() == 2
             ? known.get(1)
             : Plural.count(others.size(), "other"));
-  }
-
-  /** Whether an agency needs this fact to find the person in its own records. */
-  public static boolean identifies(String fact) {
-    return NAME.matcher(fact).matches()
-        || BORN.matcher(fact).matches()
-        || IDENTIFIER.matcher(fact).matches();
-  }
-
-  /** Whether this fact says where the person lives. */
-  public static boolean isAddress(String fact) {
-    return (fact.endsWith("address") || fact.endsWith("postcode")) && identifies(fact);
   }
 
   /** Returns a subject with no known name. */
@@ -115,7 +75,7 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     List<CaseSubject> people =
         Stream.concat(
                 isFirstErased(facts) ? Stream.<Facts>empty() : Stream.of(facts),
-                facts.others().values().stream().map(Facts::new))
+                facts.others().values().stream().map(facts::ofFurtherSubject))
             .map(CaseSubject::firstOf)
             .toList();
     return new CaseSubject(
@@ -126,45 +86,25 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
   public static boolean isFirstErased(Facts facts) {
     return facts.hasSeveralSubjects()
         && firstOf(facts).equals(unknown())
-        && facts.values().keySet().stream()
-            .filter(id -> NAME.matcher(id).matches() || isBirth(id))
-            .anyMatch(id -> facts.of(id) instanceof Value.Erased);
+        && Stream.of(Meaning.SUBJECT_NAME, Meaning.SUBJECT_OTHER_NAMES, Meaning.SUBJECT_BIRTH)
+            .flatMap(facts::valuesOf)
+            .anyMatch(Value.Erased.class::isInstance);
   }
 
   /** Extracts the first subject alone. */
   public static CaseSubject firstOf(Facts facts) {
-    return new CaseSubject(namesOfFirst(facts), dateOfBirth(facts).map(Value::displayText));
+    return new CaseSubject(
+        namesOfFirst(facts), facts.dateOf(Meaning.SUBJECT_BIRTH).map(Value::displayText));
   }
 
   /** Returns the names of the first subject, with any alias last. */
   public static List<String> namesOfFirst(Facts facts) {
-    Map<String, String> byFact = new TreeMap<>(ALIASES_LAST);
-    facts
-        .values()
-        .forEach(
-            (id, value) -> {
-              if (value.open() instanceof Value.Text name && NAME.matcher(id).matches()) {
-                byFact.put(id, name.text().strip());
-              }
-            });
-    Set<String> names = new LinkedHashSet<>(byFact.values());
-    names.remove("");
-    return List.copyOf(names);
-  }
-
-  /** Returns the subject's full or partial date of birth, if the facts hold one. */
-  public static Optional<Value> dateOfBirth(Facts facts) {
-    List<String> ids = new ArrayList<>();
-    facts
-        .values()
-        .forEach(
-            (id, value) -> {
-              if ((value.open() instanceof Value.Moment || value.open() instanceof Value.Partly)
-                  && isBirth(id)) {
-                ids.add(id);
-              }
-            });
-    return ids.isEmpty() ? Optional.empty() : Optional.of(facts.of(Collections.min(ids)));
+    return Stream.concat(
+            facts.valuesOf(Meaning.SUBJECT_NAME), facts.valuesOf(Meaning.SUBJECT_OTHER_NAMES))
+        .map(value -> value instanceof Value.Text name ? name.text().strip() : "")
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /**

@@ -1,10 +1,13 @@
 package org.candour.domain.criteria;
 
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.time.EventTime;
 
 /**
  * The known facts of a case, keyed by fact id. An unanswered fact is unknown.
@@ -12,7 +15,8 @@ import java.util.Optional;
  * @param values the facts of the case and of its first subject
  * @param others for each further subject, by member id, the values that replace those
  */
-public record Facts(Map<String, Value> values, Map<String, Map<String, Value>> others) {
+public record Facts(
+    Map<String, Value> values, Map<String, Map<String, Value>> others, Meanings meanings) {
   /** The member id of the first subject. */
   public static final String FIRST_SUBJECT = "subject";
 
@@ -26,6 +30,54 @@ public record Facts(Map<String, Value> values, Map<String, Map<String, Value>> o
     this(values, Map.of());
   }
 
+  public Facts(Map<String, Value> values, Map<String, Map<String, Value>> others) {
+    this(values, others, Meanings.UNDECLARED);
+  }
+
+  /** Returns a copy whose facts have these meanings. */
+  public Facts meaning(Meanings declared) {
+    return new Facts(values, others, declared);
+  }
+
+  /** Returns the ids of the answered facts that have a meaning. */
+  public Stream<String> idsOf(Meaning meaning) {
+    return values.keySet().stream().filter(id -> meanings.of(id) == meaning).sorted();
+  }
+
+  /** Returns the unwrapped answers that have a meaning. */
+  public Stream<Value> valuesOf(Meaning meaning) {
+    return idsOf(meaning).map(this::of);
+  }
+
+  /** Returns the first answer with a meaning that is a full or partial date. */
+  public Optional<Value> dateOf(Meaning meaning) {
+    return valuesOf(meaning)
+        .filter(value -> value instanceof Value.Moment || value instanceof Value.Partly)
+        .findFirst();
+  }
+
+  /** Returns the first answer with a meaning that is a full date. */
+  public Optional<LocalDate> dayOf(Meaning meaning) {
+    return valuesOf(meaning)
+        .flatMap(value -> value.moment().stream())
+        .map(EventTime::day)
+        .findFirst();
+  }
+
+  public boolean isYes(Meaning meaning) {
+    return values.entrySet().stream()
+        .anyMatch(
+            fact ->
+                fact.getValue().open() instanceof Value.YesNo answer
+                    && answer.yes()
+                    && meanings.of(fact.getKey()) == meaning);
+  }
+
+  /** Returns values as those of a further subject of this case. */
+  public Facts ofFurtherSubject(Map<String, Value> own) {
+    return new Facts(own, Map.of(), meanings.forFurtherSubject());
+  }
+
   public static Facts none() {
     return new Facts(Map.of());
   }
@@ -34,7 +86,7 @@ public record Facts(Map<String, Value> values, Map<String, Map<String, Value>> o
   public Facts with(Map<String, Value> more) {
     Map<String, Value> all = new HashMap<>(values);
     all.putAll(more);
-    return new Facts(all, others);
+    return new Facts(all, others, meanings);
   }
 
   /** Returns a fact's unwrapped value, or "not known" if it has not been answered. */
@@ -55,9 +107,8 @@ public record Facts(Map<String, Value> values, Map<String, Map<String, Value>> o
   /** Returns each subject's facts by member id, as if the case were about them alone. */
   public Map<String, Facts> bySubject() {
     Map<String, Facts> subjects = new LinkedHashMap<>();
-    Facts first = new Facts(values);
-    subjects.put(FIRST_SUBJECT, first);
-    others.forEach((member, own) -> subjects.put(member, first.with(own)));
+    subjects.put(FIRST_SUBJECT, new Facts(values, Map.of(), meanings));
+    others.forEach((member, own) -> subjects.put(member, ofFurtherSubject(values).with(own)));
     return subjects;
   }
 }

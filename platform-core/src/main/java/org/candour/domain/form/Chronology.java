@@ -74,7 +74,8 @@ public final class Chronology {
         false,
         MAX_ENTRIES,
         Optional.empty(),
-        FactRules.NONE);
+        FactRules.NONE,
+        Optional.empty());
   }
 
   private static List<GroupSubfield> parts(Map<String, String> columns) {

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.candour.domain.criteria.GuessedMeanings;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.NumberInput;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Reason;
@@ -23,6 +25,7 @@ import org.candour.domain.time.LondonTime;
  * @param allowsFuture whether a date fact may be in the future
  * @param maxRows the maximum number of group members in one answer
  * @param notBefore the fact whose date must not be later than this one
+ * @param means the meaning that the framework declares; {@link #meaning} always has one
  */
 public record Field(
     String id,
@@ -37,7 +40,8 @@ public record Field(
     boolean allowsFuture,
     int maxRows,
     Optional<String> notBefore,
-    FactRules factRules) {
+    FactRules factRules,
+    Optional<Meaning> means) {
 
   /** The default maximum number of group members in one answer. */
   public static final int DEFAULT_MAX_ROWS = 20;
@@ -90,14 +94,15 @@ public record Field(
         allowsFuture,
         DEFAULT_MAX_ROWS,
         Optional.empty(),
-        FactRules.NONE);
+        FactRules.NONE,
+        Optional.empty());
   }
 
   /** Returns a copy that allows future dates. */
   public Field allowingFuture() {
     return new Field(
         id, label, hint, kind, options, personal, none, open, parts, true, maxRows, notBefore,
-        factRules);
+        factRules, means);
   }
 
   /** Returns a copy with this maximum number of group members. */
@@ -115,7 +120,8 @@ public record Field(
         allowsFuture,
         members,
         notBefore,
-        factRules);
+        factRules,
+        means);
   }
 
   /** Returns a copy with this text appended to the hint. */
@@ -133,7 +139,8 @@ public record Field(
         allowsFuture,
         maxRows,
         notBefore,
-        factRules);
+        factRules,
+        means);
   }
 
   /** Returns a copy whose date must not be before that of another fact. */
@@ -151,7 +158,8 @@ public record Field(
         allowsFuture,
         maxRows,
         Optional.of(fact),
-        factRules);
+        factRules,
+        means);
   }
 
   /** Returns a copy with these rules for changing the fact. */
@@ -169,7 +177,50 @@ public record Field(
         allowsFuture,
         maxRows,
         notBefore,
-        rules);
+        rules,
+        means);
+  }
+
+  /** Returns a copy that declares this meaning. */
+  public Field meaning(Meaning declared) {
+    return new Field(
+        id,
+        label,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        allowsFuture,
+        maxRows,
+        notBefore,
+        factRules,
+        Optional.of(declared));
+  }
+
+  /** Returns the declared meaning, or else the guessed one. */
+  public Meaning meaning() {
+    return means.orElseGet(
+        () -> kind.is(Meaning.Shape.TEXT) ? GuessedMeanings.ofText(id) : GuessedMeanings.ofId(id));
+  }
+
+  /**
+   * Whether it may identify someone without saying whom. In a referral, any line of text may be a
+   * name.
+   */
+  public boolean isAmbiguous() {
+    if (means.isPresent() || GuessedMeanings.isHarmless(id)) {
+      return false;
+    }
+    Meaning guessed = meaning();
+    return switch (kind) {
+      case TEXT, PERSON -> guessed == Meaning.UNKNOWN || guessed == Meaning.NAME;
+      case NARRATIVE -> guessed == Meaning.NAME;
+      case DAY, MOMENT -> guessed == Meaning.BIRTH || guessed == Meaning.DEATH;
+      default -> false;
+    };
   }
 
   /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */
@@ -360,6 +411,7 @@ public record Field(
         allowsFuture,
         maxRows,
         notBefore,
-        factRules);
+        factRules,
+        means);
   }
 }

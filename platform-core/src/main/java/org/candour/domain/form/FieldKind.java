@@ -3,6 +3,7 @@ package org.candour.domain.form;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.NumberInput;
 import org.candour.domain.criteria.Value;
 
@@ -114,6 +115,17 @@ public enum FieldKind {
         || this == CASES
         || this == DOCUMENT
         || this == WEB_ADDRESS;
+  }
+
+  /** Whether an answer of this kind can have a meaning of that shape. */
+  public boolean is(Meaning.Shape shape) {
+    return switch (shape) {
+      case TEXT -> this == TEXT || this == NARRATIVE || this == PERSON;
+      case TEXT_OR_CHOICE -> this == TEXT || this == NARRATIVE || this == CHOICE;
+      case DATE -> this == DAY || this == MOMENT;
+      case YES_OR_NO -> this == YES_NO;
+      case ANY -> true;
+    };
   }
 
   /** Whether clients of API versions before 2026-12-26 can give an answer of this kind. */

@@ -1,6 +1,7 @@
 package org.candour.domain.framework;
 
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
@@ -27,7 +27,11 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -427,12 +431,46 @@ public record Framework(
                     .collect(Collectors.toUnmodifiableSet()));
   }
 
-  /** Returns the first fact whose id matches a constant pattern. */
-  public Optional<Field> factMatching(Pattern id) {
+  /** Returns the first fact that has a meaning. */
+  public Optional<Field> factMeaning(Meaning meaning) {
     return PartsById.of(facts())
         .derived(
-            id.pattern(),
-            () -> facts().values().stream().filter(f -> id.matcher(f.id()).matches()).findFirst());
+            meaning.name(),
+            () -> facts().values().stream().filter(fact -> fact.meaning() == meaning).findFirst());
+  }
+
+  /** Returns what this version says that its facts mean. */
+  public Meanings meanings() {
+    return PartsById.of(facts())
+        .derived(
+            "meanings",
+            () ->
+                new Meanings(
+                    facts().values().stream()
+                        .filter(fact -> fact.means().isPresent())
+                        .collect(Collectors.toMap(Field::id, Field::meaning))));
+  }
+
+  /** Whether any fact or question, or any part of one, declares its meaning. */
+  public boolean declaresMeanings() {
+    return Stream.of(facts().values(), appointmentQuestions().values(), questions())
+        .flatMap(Collection::stream)
+        .flatMap(
+            field ->
+                Stream.concat(Stream.of(field), field.parts().stream().map(GroupSubfield::field)))
+        .anyMatch(field -> field.means().isPresent());
+  }
+
+  /** Returns the facts and referral questions whose meaning the business unit should declare. */
+  public List<Field> ambiguousQuestions() {
+    return Stream.concat(
+            facts().values().stream(),
+            caseTypes().stream()
+                .flatMap(type -> type.referral().questions().stream())
+                .map(PathwayQuestion::field))
+        .filter(Field::isAmbiguous)
+        .distinct()
+        .toList();
   }
 
   public Optional<Body> body(String id) {

@@ -3,10 +3,14 @@ package org.candour.domain.framework;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.learning.Themes;
 
 /**
@@ -67,6 +71,26 @@ public record FrameworkHistory(
   /** Returns the named organisations, which are the same in every version. */
   public List<Agency> organisations() {
     return versions.isEmpty() ? List.of() : versions.get(0).organisations();
+  }
+
+  /**
+   * Returns the meanings of a case's facts. The latest version that has a fact decides, whichever
+   * version a review uses, so that correcting a meaning also protects the cases that are open.
+   */
+  public Meanings meanings() {
+    Meanings all = Meanings.UNDECLARED;
+    for (Framework version : versions) {
+      Meanings own = version.meanings();
+      if (version.facts().keySet().containsAll(all.declared().keySet())) {
+        all = own;
+      } else {
+        Map<String, Meaning> merged = new HashMap<>(all.declared());
+        merged.keySet().removeIf(version.facts()::containsKey);
+        merged.putAll(own.declared());
+        all = new Meanings(merged);
+      }
+    }
+    return all;
   }
 
   /** Returns the version in force on a day or, before the first, the one adopted at go-live. */

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.CommentEvent;
@@ -111,7 +111,8 @@ record AssessmentFilter(
     Set<String> needed = new HashSet<>();
     assessment.all().forEach(review -> needed.addAll(factsNeeded(review)));
     Map<String, Value> values = new HashMap<>(assessment.facts().values());
-    values.keySet().removeIf(id -> !CaseSubject.identifies(id) && !needed.contains(id));
+    Meanings meanings = assessment.facts().meanings();
+    values.keySet().removeIf(id -> !meanings.of(id).identifiesSubject() && !needed.contains(id));
     Facts first =
         new CaseJournalIndex(assessment.knownAt(), caseFile.withJournal(visible))
             .facts()
@@ -120,16 +121,22 @@ record AssessmentFilter(
                     ? values
                     : new FamilyForAgency(caseFile, reader).limitAddress(values));
     Map<String, Map<String, Value>> others = new LinkedHashMap<>();
-    assessment.facts().others().forEach((member, own) -> others.put(member, limit(own, needed)));
-    return new Facts(first.values(), others);
+    assessment
+        .facts()
+        .others()
+        .forEach(
+            (member, own) -> others.put(member, limit(own, needed, meanings.forFurtherSubject())));
+    return new Facts(first.values(), others, meanings);
   }
 
   /** A further subject's address is a family detail, which has its own limits. */
-  private static Map<String, Value> limit(Map<String, Value> own, Set<String> needed) {
+  private static Map<String, Value> limit(
+      Map<String, Value> own, Set<String> needed, Meanings meanings) {
     Map<String, Value> shown = new HashMap<>(own);
     shown.replaceAll(
         (id, value) ->
-            !CaseSubject.isAddress(id) && (CaseSubject.identifies(id) || needed.contains(id))
+            !meanings.of(id).locatesSubject()
+                    && (meanings.of(id).identifiesSubject() || needed.contains(id))
                 ? value
                 : new Value.NotKnown());
     return shown;

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
@@ -55,7 +55,9 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
 
   /** Applies the same limits to the facts in which a framework keeps the subject's address. */
   Map<String, Value> limitAddress(Map<String, Value> facts) {
-    List<String> addresses = facts.keySet().stream().filter(CaseSubject::isAddress).toList();
+    Meanings meanings = caseFile.frameworks().meanings();
+    List<String> addresses =
+        facts.keySet().stream().filter(id -> meanings.of(id).locatesSubject()).toList();
     if (addresses.isEmpty()) {
       return facts;
     }

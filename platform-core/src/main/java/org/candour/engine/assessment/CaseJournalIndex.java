@@ -52,8 +52,9 @@ public final class CaseJournalIndex {
   }
 
   private Facts withSubjects(Map<String, Value> ofCase, long before) {
+    Facts alone = new Facts(ofCase, Map.of(), frameworks.meanings());
     if (subjectSequences.isEmpty()) {
-      return new Facts(ofCase);
+      return alone;
     }
     Family family =
         Family.of(
@@ -61,8 +62,8 @@ public final class CaseJournalIndex {
     return reviews.values().stream()
         .reduce((earlier, later) -> later)
         .flatMap(review -> frameworks.version(review.version()))
-        .map(framework -> new SubjectFields(framework).withSubjects(ofCase, family))
-        .orElseGet(() -> new Facts(ofCase));
+        .map(framework -> new SubjectFields(framework).withSubjects(alone, family))
+        .orElse(alone);
   }
 
   /** Returns the facts as they stood when an entry was recorded, with any later corrections. */
@@ -179,7 +180,7 @@ public final class CaseJournalIndex {
   /** Returns the case's contacts, which all its reviews share. */
   Contacts contacts() {
     if (contacts == null) {
-      contacts = Contacts.of(journal);
+      contacts = Contacts.of(journal, asFacts.meanings());
     }
     return contacts;
   }

@@ -12,6 +12,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -78,8 +79,8 @@ record SubjectDuties(
     return firstNotice(step)
         .flatMap(
             notice ->
-                now.values().keySet().stream()
-                    .filter(fact -> Family.indicatesDeath(fact, now.of(fact)))
+                now.idsOf(Meaning.SUBJECT_DIED)
+                    .filter(fact -> now.of(fact).equals(new Value.YesNo(true)))
                     .filter(fact -> index.factsAt(notice).of(fact).equals(new Value.YesNo(false)))
                     .flatMap(fact -> index.firstToSet(fact, notice).stream())
                     .min(Comparator.comparing(KnownEntry::sequence)));
@@ -91,10 +92,10 @@ record SubjectDuties(
         : records(step).stream().findFirst();
   }
 
-  private static boolean dependsOnDeath(Step step) {
+  private boolean dependsOnDeath(Step step) {
     return step.guard().onlyWhen().stream()
         .flatMap(Criterion::factIds)
-        .anyMatch(Family::asksAboutDeath);
+        .anyMatch(fact -> index.facts().meanings().of(fact) == Meaning.SUBJECT_DIED);
   }
 
   /** Returns the subjects for whom a step is outstanding or, if none, for whom it was last done. */

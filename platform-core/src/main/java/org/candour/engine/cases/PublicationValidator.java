@@ -267,7 +267,7 @@ record PublicationValidator(
    * A family must not learn of a report from the news, so going ahead without them takes a reason.
    */
   private void requireFamilyPrepared(Target target) {
-    if (Contacts.of(caseFile.journal()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
+    if (Contacts.of(caseFile).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
       return;
     }
     for (Step owed :

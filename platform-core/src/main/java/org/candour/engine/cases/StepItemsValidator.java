@@ -40,7 +40,7 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
 
   /** A step can be closed without a record for each person only with a reason. */
   private void validatePeople(Step step, String option, ForEach list) {
-    boolean empty = Contacts.of(caseFile.journal()).in(list).isEmpty();
+    boolean empty = Contacts.of(caseFile).in(list).isEmpty();
     boolean explained =
         step instanceof Step.Obligation duty
             && duty.answers().stream().skip(1).anyMatch(answer -> answer.id().equals(option));

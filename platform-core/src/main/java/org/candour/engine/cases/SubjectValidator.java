@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
@@ -77,7 +78,9 @@ record SubjectValidator(CaseContext context, Family family, ValidationResult res
           Reason.input(id, "“" + id + "” is not recorded separately for each subject.")
               .withRemedy("Change their family details, or the case details."));
     }
-    if (member.hasDied() && Family.asksAboutDeath(id) && value.equals(new Value.YesNo(false))) {
+    if (member.hasDied()
+        && field.get().meaning() == Meaning.SUBJECT_DIED
+        && value.equals(new Value.YesNo(false))) {
       return Optional.of(
           Reason.input(id, "This person’s family details say that they died.")
               .withRemedy("If that is wrong, change those details first."));

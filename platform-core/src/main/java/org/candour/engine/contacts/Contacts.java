@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ContactEvent.ContactDetailsRecorded;
@@ -20,6 +21,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -41,7 +43,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
   }
 
   /** Builds the lists from a case's entries, which must be in order. */
-  public static Contacts of(Journal journal) {
+  public static Contacts of(Journal journal, Meanings meanings) {
     Map<String, Long> listedAt = new LinkedHashMap<>();
     Map<String, Map<String, Value>> details = new HashMap<>();
     Map<String, Promise> promises = new LinkedHashMap<>();
@@ -85,13 +87,17 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     Optional.of(known)));
       }
     }
-    Family family = Family.of(journal, Instant.MAX).withDeathsOfSubjects();
+    Family family = Family.of(journal, Instant.MAX).withDeathsOfSubjects(meanings);
     List<Contact> people = new ArrayList<>();
     listedAt.forEach(
         (id, sequence) ->
             contact(id, sequence, details.getOrDefault(id, Map.of()), family)
                 .ifPresent(people::add));
     return new Contacts(people, List.copyOf(promises.values()));
+  }
+
+  public static Contacts of(CaseFile caseFile) {
+    return of(caseFile.journal(), caseFile.frameworks().meanings());
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.family.Family;
@@ -22,9 +23,6 @@ import org.candour.engine.validation.Journal;
 public record SignificantDate(LocalDate day, String description) {
   /** How close to a significant date is too close, unless the caller has its own rule. */
   public static final int NEAR_DAYS = 7;
-
-  /** The facts that date the death or incident. */
-  public static final List<String> INCIDENT_FACTS = List.of("incident-on", "incident-at");
 
   /**
    * Returns the dates within some days either side of a day, in order. A partial date gives none,
@@ -56,7 +54,7 @@ public record SignificantDate(LocalDate day, String description) {
   private static List<SignificantDate> originals(
       Family family, Facts facts, List<JournalEntry> journal) {
     List<SignificantDate> dates = new ArrayList<>();
-    Contacts contacts = Contacts.of(Journal.of(journal));
+    Contacts contacts = Contacts.of(Journal.of(journal), facts.meanings());
     for (FamilyMember member : family.members()) {
       String name =
           member.isSubject()
@@ -71,8 +69,9 @@ public record SignificantDate(LocalDate day, String description) {
               .map(person -> person.details().get(ContactFields.DATE_TO_AVOID)),
           "Date to avoid for " + name);
     }
-    INCIDENT_FACTS.forEach(
-        fact -> add(dates, Optional.of(facts.of(fact)), "Anniversary of the incident"));
+    facts
+        .valuesOf(Meaning.INCIDENT_DATE)
+        .forEach(day -> add(dates, Optional.of(day), "Anniversary of the incident"));
     return dates;
   }
 

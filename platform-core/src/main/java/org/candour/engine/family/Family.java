@@ -9,10 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
@@ -41,8 +42,6 @@ public record Family(
 
   /** The most relatives in one case. */
   public static final int MAX_RELATIVES = 60;
-
-  private static final Pattern DIED_FACT = Pattern.compile("((child|adult|person|subject)-)?died");
 
   public Family {
     relatives = List.copyOf(relatives);
@@ -122,11 +121,6 @@ public record Family(
     return new Family(subject, changed, subjects);
   }
 
-  /** Whether a fact says that the subject has died. */
-  public static boolean indicatesDeath(String fact, Value value) {
-    return value.equals(new Value.YesNo(true)) && DIED_FACT.matcher(fact).matches();
-  }
-
   /** Returns a copy whose subjects also have the details that the case's facts hold. */
   public Family withFacts(Facts facts, Framework framework) {
     Map<String, Value> known = new HashMap<>();
@@ -137,8 +131,8 @@ public record Family(
           FamilyFields.OTHER_NAMES,
           new Value.Text(String.join("; ", names.subList(1, names.size()))));
     }
-    CaseSubject.dateOfBirth(facts).ifPresent(born -> known.put(FamilyFields.BORN, born));
-    known.put(FamilyFields.DIED_ON, facts.of(FamilyFields.DIED_ON));
+    facts.dateOf(Meaning.SUBJECT_BIRTH).ifPresent(born -> known.put(FamilyFields.BORN, born));
+    known.put(FamilyFields.DIED_ON, dateOfDeath(facts));
     if (saysDied(facts)) {
       known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
     }
@@ -165,17 +159,22 @@ public record Family(
               }
             });
     return new Family(subject.with(known), all, facts.others(), CaseSubject.isFirstErased(facts))
-        .withDeathsOfSubjects();
+        .withDeathsOfSubjects(facts.meanings());
   }
 
   /** Returns a copy in which each further subject whose facts say so has died. */
-  public Family withDeathsOfSubjects() {
+  public Family withDeathsOfSubjects(Meanings meanings) {
     return new Family(
-        subject, relatives.stream().map(this::withDeath).toList(), furtherSubjects, firstErased);
+        subject,
+        relatives.stream().map(relative -> withDeath(relative, meanings)).toList(),
+        furtherSubjects,
+        firstErased);
   }
 
-  private FamilyMember withDeath(FamilyMember relative) {
-    Facts own = new Facts(furtherSubjects.getOrDefault(relative.id(), Map.of()));
+  private FamilyMember withDeath(FamilyMember relative, Meanings meanings) {
+    Facts own =
+        new Facts(furtherSubjects.getOrDefault(relative.id(), Map.of()))
+            .meaning(meanings.forFurtherSubject());
     if (!saysDied(own)) {
       return relative;
     }
@@ -184,17 +183,16 @@ public record Family(
             FamilyFields.STATUS,
             new Value.Choice(FamilyFields.DIED),
             FamilyFields.DIED_ON,
-            relative.diedOn().orElse(own.of(FamilyFields.DIED_ON))));
+            relative.diedOn().orElse(dateOfDeath(own))));
   }
 
   /** Whether one subject's facts say that they have died. */
   public static boolean saysDied(Facts facts) {
-    return facts.values().keySet().stream().anyMatch(id -> indicatesDeath(id, facts.of(id)));
+    return facts.isYes(Meaning.SUBJECT_DIED);
   }
 
-  /** Whether this fact asks if the subject has died. */
-  public static boolean asksAboutDeath(String fact) {
-    return DIED_FACT.matcher(fact).matches();
+  private static Value dateOfDeath(Facts facts) {
+    return facts.dateOf(Meaning.SUBJECT_DEATH).orElseGet(Value.NotKnown::new);
   }
 
   /** Returns every subject who has not been erased, the first one first. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
@@ -86,13 +86,13 @@ public final class FamilyFields {
           field(DISABILITY, "Health or disability", "", FieldKind.TEXT),
           field(NOTE, "Note", "For example, where they are living now", FieldKind.TEXT));
 
-  /** The ids by which a framework's own facts about the subject are recognised. */
-  private static final Map<String, Pattern> SUBJECT_FACTS =
+  /** The details of the subject that a framework can ask for as facts. */
+  private static final Map<String, Meaning> SUBJECT_FACTS =
       Map.of(
-          ADDRESS, subjectFact("address"),
-          SEX, subjectFact("sex"),
-          ETHNICITY, subjectFact("ethnicity|ethnic-group"),
-          DISABILITY, subjectFact("disability"));
+          ADDRESS, Meaning.SUBJECT_ADDRESS,
+          SEX, Meaning.SUBJECT_SEX,
+          ETHNICITY, Meaning.SUBJECT_ETHNICITY,
+          DISABILITY, Meaning.SUBJECT_DISABILITY);
 
   private FamilyFields() {}
 
@@ -108,8 +108,7 @@ public final class FamilyFields {
 
   /** Returns the framework's fact that holds a detail of the subject, if it has one. */
   static Optional<Field> factFor(String detail, Framework framework) {
-    Pattern pattern = SUBJECT_FACTS.get(detail);
-    return pattern == null ? Optional.empty() : framework.factMatching(pattern);
+    return Optional.ofNullable(SUBJECT_FACTS.get(detail)).flatMap(framework::factMeaning);
   }
 
   /**
@@ -161,10 +160,6 @@ public final class FamilyFields {
         .map(Option::label)
         .findFirst()
         .orElse(id);
-  }
-
-  private static Pattern subjectFact(String ids) {
-    return Pattern.compile("((home|child|adult|person|subject)-)?(" + ids + ")");
   }
 
   private static Field field(String id, String label, String hint, FieldKind kind) {

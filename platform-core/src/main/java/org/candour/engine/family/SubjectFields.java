@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
@@ -20,23 +20,14 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 
 /**
- * Decides which of a framework's facts belong to each subject. Frameworks do not mark them, so
- * every fact that a referral asks for is a subject's own, unless its id shows that it describes the
- * incident. A further subject shares those with the first until they are given their own.
+ * Decides which of a framework's facts belong to each subject. Every fact that a referral asks for
+ * is a subject's own, unless its meaning shows that it describes the incident. A further subject
+ * shares those with the first until they are given their own.
  */
 public record SubjectFields(Framework framework) {
-  private static final Pattern INCIDENT =
-      Pattern.compile(
-          "incident-(on|at|date)|place|normally-resident|(.*-)?(abuse|in-area|aware|notified|notified-on)"
-              + "|.*-(disputed|likely|route)|case-kind|group-incident");
-
-  /** Facts that are about a person even if no referral asks for them. */
-  private static final Pattern PERSON =
-      Pattern.compile("(.*-)?(died|died-on|harmed|looked-after|care-leaver|care-needs)");
-
   /** Whether a fact describes the incident, so that it starts as the first subject's. */
   public static boolean isShared(Field fact) {
-    return INCIDENT.matcher(fact.id()).matches();
+    return fact.meaning().isShared();
   }
 
   /** Returns the facts that can be recorded for a further subject, in the framework's order. */
@@ -59,7 +50,7 @@ public record SubjectFields(Framework framework) {
         .filter(
             fact ->
                 isInReferral(fact, types)
-                    || (PERSON.matcher(fact.id()).matches()
+                    || (fact.meaning().describesSubject()
                         && !isInReferral(fact, framework.reviews().values())))
         .toList();
   }
@@ -70,14 +61,14 @@ public record SubjectFields(Framework framework) {
 
   /** Whether the fact is kept with the family member, like their name. */
   private boolean isDetail(Field fact) {
-    return CaseSubject.identifies(fact.id())
+    return fact.meaning().identifiesSubject()
         || FamilyFields.ofSubject().stream()
             .anyMatch(
                 detail -> FamilyFields.factFor(detail.id(), framework).equals(Optional.of(fact)));
   }
 
   /** Returns the case's facts with those of the family's further subjects. */
-  public Facts withSubjects(Map<String, Value> ofCase, Family family) {
+  public Facts withSubjects(Facts ofCase, Family family) {
     Map<String, Map<String, Value>> others = new LinkedHashMap<>();
     for (FamilyMember relative : family.relatives()) {
       Map<String, Value> answers = family.furtherSubjects().get(relative.id());
@@ -85,7 +76,7 @@ public record SubjectFields(Framework framework) {
         others.put(relative.id(), ownFacts(ofCase, relative, answers));
       }
     }
-    return new Facts(ofCase, others);
+    return new Facts(ofCase.values(), others, ofCase.meanings());
   }
 
   /** Returns a referral's facts with those of its further subjects, by their index as relatives. */
@@ -97,21 +88,24 @@ public record SubjectFields(Framework framework) {
             (index, answers) -> {
               FamilyMember member =
                   new FamilyMember(Family.relativeId(index + 1L), relatives.get(index));
-              others.put(member.id(), ownFacts(ofCase.values(), member, answers));
+              others.put(member.id(), ownFacts(ofCase, member, answers));
             });
-    return new Facts(ofCase.values(), others);
+    return new Facts(ofCase.values(), others, framework.meanings());
   }
 
   /** Returns the facts of one further subject, as if the case were about them alone. */
   public Facts factsOf(FamilyMember member, Map<String, Value> answers, Facts ofCase) {
-    return new Facts(ofCase.values()).with(ownFacts(ofCase.values(), member, answers));
+    return ofCase.ofFurtherSubject(ofCase.values()).with(ownFacts(ofCase, member, answers));
   }
 
   /** An unanswered fact of their own is unknown, whatever it is for the first subject. */
   private Map<String, Value> ownFacts(
-      Map<String, Value> ofCase, FamilyMember member, Map<String, Value> answers) {
+      Facts ofCase, FamilyMember member, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>();
-    Stream.concat(own(), ofCase.keySet().stream().filter(CaseSubject::identifies))
+    Meanings meanings = ofCase.meanings().forFurtherSubject();
+    Stream.concat(
+            own(),
+            ofCase.values().keySet().stream().filter(id -> meanings.of(id).identifiesSubject()))
         .forEach(id -> own.put(id, new Value.NotKnown()));
     own.putAll(answers);
     member.name().ifPresent(name -> own.put(FamilyFields.NAME, new Value.Text(name)));
@@ -121,9 +115,11 @@ public record SubjectFields(Framework framework) {
     member.born().ifPresent(born -> own.put(FamilyFields.BORN, born));
     member.diedOn().ifPresent(day -> own.put(FamilyFields.DIED_ON, day));
     for (Field fact : framework.facts().values()) {
-      if (CaseSubject.isBirth(fact.id())) {
+      if (fact.meaning() == Meaning.SUBJECT_BIRTH) {
         member.born().ifPresent(born -> own.put(fact.id(), born));
-      } else if (member.hasDied() && Family.asksAboutDeath(fact.id())) {
+      } else if (fact.meaning() == Meaning.SUBJECT_DEATH) {
+        member.diedOn().ifPresent(day -> own.put(fact.id(), day));
+      } else if (member.hasDied() && fact.meaning() == Meaning.SUBJECT_DIED) {
         own.put(fact.id(), new Value.YesNo(true));
       }
     }

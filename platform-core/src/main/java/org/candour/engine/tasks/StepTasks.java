@@ -202,7 +202,7 @@ record StepTasks(
   private boolean awaitsFamilyList(Step step, TaskOwner owner) {
     return step.items().isFor(StepItems.ForEach.FAMILY_MEMBER)
         && isOutsideUnit(step, owner)
-        && Contacts.of(caseFile.journal()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
+        && Contacts.of(caseFile).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
   }
 
   /** Only the business unit can add actions, so another owner has no plan to send until then. */

@@ -1,6 +1,7 @@
 package org.candour.engine.text;
 
 import java.util.Optional;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.Contact;
@@ -44,7 +45,7 @@ record ContactEntryFormatter(CaseNames names, Journal history) {
 
   private Optional<String> name(String member) {
     if (Contacts.isPractitioner(member)) {
-      return Contacts.of(history).person(member).map(Contact::name);
+      return Contacts.of(history, Meanings.UNDECLARED).person(member).map(Contact::name);
     }
     Family family = Family.includingRemoved(history);
     return family.member(member).map(family::nameWithRelationship);

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.PastStep;
@@ -110,9 +111,9 @@ record PastWorkValidator(UnderWayOutline outline, PastWork work, Instant now) {
                       + ".")
               .withRemedy("Enter only what has already happened."));
     }
-    return facts.values().keySet().stream()
-        .filter(UnderWayOutline::isIncidentDate)
-        .flatMap(fact -> facts.of(fact).knownDay().stream())
+    return facts
+        .valuesOf(Meaning.INCIDENT_DATE)
+        .flatMap(value -> value.knownDay().stream())
         .map(PartialDate::first)
         .filter(day::isBefore)
         .findFirst()

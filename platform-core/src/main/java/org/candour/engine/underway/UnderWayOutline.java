@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
@@ -26,7 +25,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.SubjectFields;
 import org.candour.engine.progress.ReviewProgress;
 
@@ -39,7 +37,9 @@ import org.candour.engine.progress.ReviewProgress;
  * and erasure need nothing special.
  */
 public final class UnderWayOutline {
-  private static final Pattern INCIDENT_DATE = Pattern.compile("incident-(on|at|date)");
+  private static final Set<Meaning> IDENTIFY_CASE =
+      Set.of(
+          Meaning.SUBJECT_NAME, Meaning.SUBJECT_BIRTH, Meaning.INCIDENT_DATE, Meaning.SUBJECT_DIED);
   private static final Field APPOINTEE =
       new Field(
           PastStep.APPOINTEE,
@@ -116,26 +116,18 @@ public final class UnderWayOutline {
     return framework.facts().values().stream()
         .filter(
             fact ->
-                identifiesCase(fact.id())
+                identifiesCase(fact)
                     || (inputs.contains(fact.id()) && !atSteps.contains(fact.id())))
         .toList();
   }
 
-  private boolean identifiesCase(String fact) {
-    return type.referral().facts().contains(fact)
-        && (CaseSubject.isName(fact)
-            || CaseSubject.isBirth(fact)
-            || isIncidentDate(fact)
-            || Family.asksAboutDeath(fact));
-  }
-
-  static boolean isIncidentDate(String fact) {
-    return INCIDENT_DATE.matcher(fact).matches();
+  private boolean identifiesCase(Field fact) {
+    return type.referral().facts().contains(fact.id()) && IDENTIFY_CASE.contains(fact.meaning());
   }
 
   /** Returns the fact that names the subject; empty if the review is about no one person. */
   public Optional<Field> name() {
-    return facts().stream().filter(fact -> CaseSubject.isName(fact.id())).findFirst();
+    return facts().stream().filter(fact -> fact.meaning() == Meaning.SUBJECT_NAME).findFirst();
   }
 
   /** Returns the facts that are asked again for each further subject. */

@@ -50,6 +50,14 @@ public record SqlListingRepository(Sql sql) implements ListingRepository {
   }
 
   @Override
+  public void expireAll(PartnershipId partnership, Instant now) {
+    sql.update(
+        "update review_case set listing = null, projected_until = ? where partnership = ?",
+        SqlTimestamps.forComparison(now),
+        partnership.value());
+  }
+
+  @Override
   public List<CaseRow> outdated(
       PartnershipId partnership, Instant now, String afterId, int maximum) {
     return sql.query(

@@ -18,6 +18,8 @@ import org.candour.config.form.SectionNames;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.rule.Sentence;
 
 /** Builds the form of a referral or step: its questions, their order and which are required. */
 final class QuestionsForm extends BuilderForm {
@@ -25,6 +27,15 @@ final class QuestionsForm extends BuilderForm {
   private static final String DETAIL = "detail";
   private static final String CHOICE = "one of";
   private static final String GROUP = "repeats";
+
+  private static final List<PolicyFormOption> MEANINGS =
+      Meaning.declarable().stream()
+          .filter(meaning -> !meaning.needsFact())
+          .map(
+              meaning ->
+                  new PolicyFormOption(
+                      meaning.keyword(), Sentence.capitalise(meaning.keyword()), ""))
+          .toList();
 
   private final PolicyPath path;
   private final PolicyNode form;
@@ -96,6 +107,7 @@ final class QuestionsForm extends BuilderForm {
       values.put(row.field("name"), question.text("name"));
       values.put(row.field("hint"), question.text("hint"));
       values.put(row.field("type"), typeOf(question));
+      values.put(row.field("means"), question.text("means"));
       values.put(row.field("answers"), String.join("\n", SectionNames.namesExcept(answers, "")));
       values.tick(row.field("required"), question.has("rule"));
     }
@@ -156,6 +168,7 @@ final class QuestionsForm extends BuilderForm {
       } else {
         inputs.add(FormField.text(row.field("name"), "Question"));
         inputs.add(FormField.select(row.field("type"), "Type of answer", types()));
+        inputs.add(FormField.select(row.field("means"), "What is the answer?", MEANINGS));
         inputs.add(FormField.text(row.field("hint"), "Hint (optional)"));
         inputs.add(
             FormField.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
@@ -311,6 +324,9 @@ final class QuestionsForm extends BuilderForm {
     }
     if (type.equals(CHOICE) && (!question.has(CHOICE) || entries.changed(row.field("answers")))) {
       question.set(CHOICE, answers(entries, row.field("answers"), question.get(CHOICE)));
+    }
+    if (entries.changed(row.field("means"))) {
+      question.set("means", entries.text(row.field("means")));
     }
     applyRequired(entries, document, row, question, name);
   }

@@ -113,6 +113,8 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     NOT_TOGETHER(Category.MEANING),
     TARGET_TOO_LATE(Category.MEANING),
     NEVER_NEEDED(Category.MEANING),
+    WRONG_MEANING(Category.MEANING),
+    MEANING_TWICE(Category.MEANING),
     OTHER_PARTNERSHIP(Category.MEANING),
     OLD_WINDOWS(Category.WARNING),
     GARBLED(Category.WARNING),
@@ -129,6 +131,7 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     DROPPED_WHEN_CLOSED(Category.WARNING),
     NEVER_ASKED(Category.WARNING),
     NEVER_TABLED(Category.WARNING),
+    NO_MEANING(Category.WARNING),
     ONLY_TEXT(Category.WARNING),
     AND_MORE(Category.MEANING);
 

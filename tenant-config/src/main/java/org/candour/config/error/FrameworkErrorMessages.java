@@ -94,6 +94,13 @@ final class FrameworkErrorMessages {
               + b
               + "”.";
       case NEVER_ASKED -> "No question asks for “" + a + "”, but " + b + " depends on it.";
+      case WRONG_MEANING -> "“" + a + "” cannot be “" + b + "”, which needs " + c + ".";
+      case MEANING_TWICE ->
+          "One referral asks for “" + a + "” and “" + b + "”, and both are “" + c + "”.";
+      case NO_MEANING ->
+          "The policy does not say what the answer to “"
+              + a
+              + "” is. Until it does, it is treated as identifying someone other than the subject.";
       case NEVER_TABLED ->
           "“" + a + "” is only on the agenda in " + b + ", but “" + c + "” meets in other months.";
       case NOBODY_OWNS -> "No one can be responsible for this: " + a + ".";

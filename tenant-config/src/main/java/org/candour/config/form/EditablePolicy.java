@@ -8,6 +8,8 @@ import org.candour.config.edit.YamlLayout;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.criteria.GuessedMeanings;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.framework.Framework;
 
 /** A policy being edited: its YAML text, its layout and the names of the items in it. */
@@ -142,5 +144,17 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
   /** Returns the partnership's source documents, by the names that rules cite. */
   public List<PolicyFormOption> documents() {
     return root().get("documents").children().stream().map(PolicyFormOption::of).toList();
+  }
+
+  /** Returns the ids of the facts that say who the subject is. The draft need not be valid. */
+  List<String> factsIdentifyingSubject() {
+    PolicyNode facts = at("facts");
+    return facts.keys().stream()
+        .filter(
+            id ->
+                Meaning.withKeyword(facts.get(id).text("means"))
+                    .orElseGet(() -> GuessedMeanings.ofId(id))
+                    .identifiesSubject())
+        .toList();
   }
 }

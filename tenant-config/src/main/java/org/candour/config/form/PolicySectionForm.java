@@ -14,7 +14,6 @@ import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
-import org.candour.domain.criteria.CaseSubject;
 
 /**
  * The form for one section of a policy: its rule and the fields that the schema defines for it.
@@ -190,8 +189,7 @@ public record PolicySectionForm(
       KeyGroup.BODY_SETTINGS.keys().forEach(key -> now.putIfAbsent(key, "not set"));
     } else if (part.equals("review") && now.get("rule").isText()) {
       PolicyNode referral = now.only(List.of("rule"));
-      List<String> subject =
-          policy.at("facts").keys().stream().filter(CaseSubject::identifies).toList();
+      List<String> subject = policy.factsIdentifyingSubject();
       if (!subject.isEmpty() && !now.get("matter").is("yes")) {
         referral.put("facts", subject);
       }

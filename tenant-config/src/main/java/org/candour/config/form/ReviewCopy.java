@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.tree.PolicyNode;
-import org.candour.domain.criteria.CaseSubject;
 
 /** Creates a review type from blank, or by copying an existing one. */
 public final class ReviewCopy {
@@ -58,8 +57,7 @@ public final class ReviewCopy {
     String rule = PolicyIdGenerator.rule(RuleDefaults.OWN_SERIES, policy.rules());
     PolicyNode referral = PolicyNode.empty();
     referral.put("rule", rule);
-    List<String> facts =
-        policy.at("facts").keys().stream().filter(CaseSubject::identifies).toList();
+    List<String> facts = policy.factsIdentifyingSubject();
     if (!facts.isEmpty()) {
       referral.put("facts", facts);
     }

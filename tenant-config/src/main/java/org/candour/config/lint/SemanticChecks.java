@@ -49,6 +49,7 @@ public final class SemanticChecks {
           new AuditCheck(),
           new PublicationCheck(),
           new ChronologyFieldCheck(),
+          new MeaningCheck(),
           new DocumentCheck(),
           new AgendaMonthsCheck(),
           new AgendaListingCheck(),

@@ -27,6 +27,7 @@ final class FieldParser {
           "more than yes or no",
           "hint",
           "personal",
+          "means",
           "columns");
 
   private final FrameworkParseContext context;
@@ -52,12 +53,14 @@ final class FieldParser {
     Field field = single(id, section, KeywordSet.STANDALONE_KINDS);
     Map<String, String> columns = columns(section);
     if (field.kind() == FieldKind.CHRONOLOGY) {
-      return Chronology.field(
-          id,
-          field.label(),
-          field.hint(),
-          field.none(),
-          columns.isEmpty() ? Chronology.defaultColumns() : columns);
+      Field chronology =
+          Chronology.field(
+              id,
+              field.label(),
+              field.hint(),
+              field.none(),
+              columns.isEmpty() ? Chronology.defaultColumns() : columns);
+      return field.means().map(chronology::meaning).orElse(chronology);
     }
     if (!columns.isEmpty()) {
       section.reportError(Kind.NOT_TOGETHER, "columns", "an answer that is not a chronology");
@@ -124,7 +127,7 @@ final class FieldParser {
     return section.optionalText("or none").map(YamlNode.Text::text);
   }
 
-  private static Field field(
+  private Field field(
       String id,
       YamlSection section,
       FieldKind kind,
@@ -132,17 +135,22 @@ final class FieldParser {
       Optional<String> none,
       boolean open,
       List<GroupSubfield> parts) {
-    return new Field(
-        id,
-        section.text("name"),
-        section.optionalText("hint").map(YamlNode.Text::text),
-        kind,
-        options,
-        section.flag("personal", true),
-        none,
-        open,
-        parts,
-        false);
+    Field field =
+        new Field(
+            id,
+            section.text("name"),
+            section.optionalText("hint").map(YamlNode.Text::text),
+            kind,
+            options,
+            section.flag("personal", true),
+            none,
+            open,
+            parts,
+            false);
+    return KeywordSet.MEANINGS
+        .of(section.optionalText("means"), context.frameworkErrors())
+        .map(field::meaning)
+        .orElse(field);
   }
 
   /** Returns a placeholder for an unknown field, so that parsing can continue. */

@@ -11,6 +11,7 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.domain.body.ChairTerm;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Prefill;
@@ -90,6 +91,8 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
   static final KeywordSet<RecordFigure> FIGURES = figures();
 
   static final KeywordSet<Optional<Prefill>> PREFILLS = prefills();
+
+  static final KeywordSet<Optional<Meaning>> MEANINGS = declarableMeanings();
 
   static final KeywordSet<Optional<Replacement>> REPLACEMENTS =
       new KeywordSet<>(Optional.<Replacement>empty())
@@ -202,6 +205,14 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     KeywordSet<Optional<Prefill>> all = new KeywordSet<>(Optional.empty());
     for (Prefill prefill : Prefill.values()) {
       all = all.and(prefill.keyword(), Optional.of(prefill));
+    }
+    return all;
+  }
+
+  private static KeywordSet<Optional<Meaning>> declarableMeanings() {
+    KeywordSet<Optional<Meaning>> all = new KeywordSet<>(Optional.empty());
+    for (Meaning meaning : Meaning.declarable()) {
+      all = all.and(meaning.keyword(), Optional.of(meaning));
     }
     return all;
   }

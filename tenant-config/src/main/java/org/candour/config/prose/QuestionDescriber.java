@@ -157,6 +157,7 @@ record QuestionDescriber(
         + " ("
         + answerType(field)
         + field.none().map(none -> ", or “" + none + "”").orElse("")
+        + field.means().map(meaning -> "; " + meaning.keyword()).orElse("")
         + (field.allowsFuture() ? "; the date can be in the future" : "")
         + (field.factRules().staysYes() ? "; only a correction can undo a yes" : "")
         + ")";

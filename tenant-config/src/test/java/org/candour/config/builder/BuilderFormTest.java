@@ -10,6 +10,7 @@ import org.candour.config.Sample;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.StepSummary;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.pathway.ReviewType;
@@ -229,6 +230,21 @@ class BuilderFormTest {
 
     assertThat(author.value(STEPS + ".decision.asks.improvements")).isEqualTo("{}");
     assertThat(author.framework().rules()).containsKey("NA-C-15");
+  }
+
+  @Test
+  void a_question_says_what_its_answer_is() {
+    String question = "new-question.1.name: Pwy sy'n poeni?";
+    String means = "new-question.1.means: name of someone in the case";
+
+    assertThat(author.errors(ASKS, question, means, "new-question.1.type: date"))
+        .singleElement()
+        .asString()
+        .contains("which needs text as its answer");
+    author.save(ASKS, question, means, "new-question.1.type: short text");
+
+    assertThat(author.framework().field("pwy-syn-poeni").orElseThrow().means())
+        .contains(Meaning.NAME);
   }
 
   @Test

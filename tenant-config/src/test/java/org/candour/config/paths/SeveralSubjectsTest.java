@@ -166,7 +166,7 @@ class SeveralSubjectsTest {
     assertThat(notice(driver).state()).isEqualTo(StepStatus.State.OPEN);
     assertThat(notice(driver).subjects()).containsExactly(SIBLING);
     assertThat(notice(driver).due().get(0).day()).contains(LocalDate.of(2026, 4, 20));
-    assertThat(Contacts.of(driver.caseFile().journal()).person(SIBLING)).isEmpty();
+    assertThat(Contacts.of(driver.caseFile()).person(SIBLING)).isEmpty();
     assertThat(notice(driver.does(notified())).state()).isEqualTo(StepStatus.State.MET);
   }
 

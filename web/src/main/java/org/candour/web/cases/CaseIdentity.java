@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -15,23 +14,21 @@ import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Value;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewProgress;
 
 /**
- * The identity banner of a case. Like {@link CaseSubject}, it recognises facts by their ids.
+ * The identity banner of a case.
  *
  * @param name the person's name, or the case's title until one is known. Never put it in the page
  *     title, which browsers store
  * @param matter whether it is a matter, whose pages must not call it a case
  */
 public record CaseIdentity(String name, List<Detail> details, boolean matter) {
-  private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
 
   private static final int MOST_SUBJECTS_SHOWN = 3;
 
@@ -139,7 +136,8 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
         died
             ? new Incident(facts).date()
             : Optional.of(LondonTime.dayOf(view.assessment().about()));
-    return date(facts, BORN)
+    return facts
+        .dayOf(Meaning.SUBJECT_BIRTH)
         .flatMap(born -> on.map(day -> Period.between(born, day)))
         .filter(age -> !age.isNegative())
         .map(age -> (died ? " (aged " : " (age ") + describe(age) + ")")
@@ -151,19 +149,5 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
       return Integer.toString(age.getYears());
     }
     return age.getMonths() > 0 ? Plural.count(age.getMonths(), "month") : "under 1 month";
-  }
-
-  private static Optional<LocalDate> date(Facts facts, Pattern id) {
-    return matching(facts, id)
-        .flatMap(value -> value.moment().stream())
-        .map(EventTime::day)
-        .findFirst();
-  }
-
-  private static Stream<Value> matching(Facts facts, Pattern id) {
-    return facts.values().keySet().stream()
-        .filter(fact -> id.matcher(fact).matches())
-        .sorted()
-        .map(facts::of);
   }
 }

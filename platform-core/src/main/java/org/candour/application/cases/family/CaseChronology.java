@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.time.EventTime;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
@@ -45,8 +45,6 @@ public record CaseChronology(
   private static final int MIN_GAP_DAYS = 28;
 
   private static final int MAX_WEEKS = 26;
-  private static final List<String> INCIDENT_FACTS =
-      List.of("incident-on", "incident-at", "died-on");
 
   /**
    * The time before the incident in which no agency recorded seeing the subject.
@@ -101,10 +99,7 @@ public record CaseChronology(
             .flatMap(review -> review.type().questions())
             .anyMatch(CaseChronology::isChronology),
         complete,
-        INCIDENT_FACTS.stream()
-            .flatMap(id -> facts.of(id).moment().stream())
-            .map(EventTime::day)
-            .findFirst(),
+        facts.dayOf(Meaning.INCIDENT_DATE).or(() -> facts.dayOf(Meaning.SUBJECT_DEATH)),
         byAgency.values().stream().flatMap(List::stream).toList());
   }
 

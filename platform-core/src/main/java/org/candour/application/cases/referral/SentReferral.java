@@ -52,7 +52,8 @@ public record SentReferral(
   /** Returns the facts, with those of every subject. */
   public Facts facts() {
     return new SubjectFields(framework)
-        .ofReferral(new Facts(referral.facts()), relatives(), subjects());
+        .ofReferral(
+            new Facts(referral.facts()).meaning(framework.meanings()), relatives(), subjects());
   }
 
   /** Returns every answer, in the order of the form. */

@@ -133,7 +133,7 @@ public final class DisclosureCheck {
           VisibleCase visible = Engine.visibleTo(loaded.caseFile(), loaded.assessment(), person);
           CaseIdentifiers known = request.data().cases().identifiersIn(row, visible.journal());
           for (Facts subject : visible.assessment().facts().bySubject().values()) {
-            known = known.with(subject.values());
+            known = known.with(subject);
           }
           return known;
         });

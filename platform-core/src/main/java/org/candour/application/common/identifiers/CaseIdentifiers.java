@@ -1,6 +1,7 @@
 package org.candour.application.common.identifiers;
 
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,7 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
-import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AgencyEvent;
@@ -21,8 +23,6 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.audit.AuditSubject;
-import org.candour.engine.contacts.SignificantDate;
-import org.candour.engine.family.Family;
 
 /**
  * The details in a case that must not be published unnoticed. They come from the whole journal, so
@@ -35,20 +35,6 @@ public record CaseIdentifiers(
     Set<String> addresses,
     Set<String> schools,
     Set<String> references) {
-
-  /** The repeating questions whose rows describe people other than professionals in the review. */
-  private static final Pattern PEOPLE =
-      Pattern.compile(".*(famil|relative|household|sibling|children|people|practitioner).*");
-
-  private static final Pattern OTHER_NAME =
-      Pattern.compile(
-          "(?=.*\\bnames?\\b).*\\b(mother|father|parent|carer|victim|perpetrator)s?\\b.*");
-
-  private static final Pattern DEATH = Pattern.compile(".*\\b(died|death)\\b.*");
-  private static final Pattern ADDRESS = Pattern.compile("(?!web-|email-).*(address|postcode)");
-
-  private static final Pattern SCHOOL_QUESTION =
-      Pattern.compile("(.*-)?(school|nursery|college)(-name)?");
 
   /** A school named in running text, such as "St Anne's Primary School". */
   private static final Pattern SCHOOL_IN_TEXT =
@@ -76,20 +62,25 @@ public record CaseIdentifiers(
    * @param agencies the agencies and named organisations, by id
    */
   public static CaseIdentifiers of(
-      String reference, List<JournalEntry> journal, Map<String, Agency> agencies) {
+      String reference,
+      List<JournalEntry> journal,
+      Map<String, Agency> agencies,
+      AnswerMeanings meanings) {
     CaseIdentifiers found = none();
     found.references.add(reference);
+    List<AnswerMeanings.Answer> answers = new ArrayList<>();
     for (JournalEntry entry : journal) {
       if (EventTraits.of(entry.event()).reach().leavesCase()) {
         continue;
       }
-      entry.event().answers().forEach((id, value) -> found.add(id, value.open(), true));
+      meanings.in(entry.event()).forEach(answers::add);
       agenciesIn(entry.event())
           .flatMap(id -> Stream.ofNullable(agencies.get(id)))
           .filter(agency -> agency.isOrganisation() || SCHOOL_IN_TEXT.matcher(agency.name()).find())
           .forEach(agency -> found.schools.add(agency.name().replaceFirst(" \\(.*\\)$", "")));
     }
-    found.deaths.addAll(fatalIncidents(journal));
+    answers.forEach(found::add);
+    found.deaths.addAll(fatalIncidents(answers));
     return found;
   }
 
@@ -98,16 +89,25 @@ public record CaseIdentifiers(
     CaseIdentifiers subjects = none();
     for (JournalEntry entry : journal) {
       if (entry.event() instanceof AuditEvent.AuditSubjectRecorded recorded) {
-        subjects.addAll(of(AuditSubject.of(recorded).number(), List.of(entry), Map.of()));
+        subjects.addAll(
+            of(
+                AuditSubject.of(recorded).number(),
+                List.of(entry),
+                Map.of(),
+                AnswerMeanings.BUILT_IN));
       }
     }
     return subjects;
   }
 
-  /** Returns a copy that also has the identifiers among these answers. */
-  public CaseIdentifiers with(Map<String, Value> answers) {
+  /** Returns a copy that also has the identifiers among one subject's facts. */
+  public CaseIdentifiers with(Facts subject) {
     CaseIdentifiers all = copy();
-    answers.forEach((id, value) -> all.add(id, value.open(), true));
+    subject
+        .values()
+        .keySet()
+        .forEach(
+            id -> all.add(new AnswerMeanings.Answer(subject.meanings().of(id), subject.of(id))));
     return all;
   }
 
@@ -151,26 +151,23 @@ public record CaseIdentifiers(
   public record Sought(IdentifierKind kind, List<String> details) {}
 
   /** Whether an answer that identified someone has been erased, so that no search can find it. */
-  public static boolean anyErased(List<JournalEntry> journal) {
+  public static boolean anyErased(List<JournalEntry> journal, AnswerMeanings meanings) {
     return journal.stream()
         .filter(entry -> entry.event().attachedFile().isEmpty())
-        .flatMap(entry -> entry.event().answers().entrySet().stream())
+        .flatMap(entry -> meanings.in(entry.event()))
         .anyMatch(
             answer ->
-                answer.getValue().open() instanceof Value.Erased
-                    && CaseSubject.identifies(answer.getKey()));
+                answer.value() instanceof Value.Erased
+                    && (answer.meaning().identifiesSubject() || answer.meaning().namesAnyone()));
   }
 
   /** Most frameworks ask for one date, of the death or incident. */
-  private static List<PartialDate> fatalIncidents(List<JournalEntry> journal) {
-    List<Map.Entry<String, Value>> facts =
-        journal.stream().flatMap(entry -> entry.event().answers().entrySet().stream()).toList();
+  private static List<PartialDate> fatalIncidents(List<AnswerMeanings.Answer> answers) {
     boolean died =
-        facts.stream()
-            .anyMatch(fact -> Family.indicatesDeath(fact.getKey(), fact.getValue().open()));
-    return facts.stream()
-        .filter(fact -> died && SignificantDate.INCIDENT_FACTS.contains(fact.getKey()))
-        .flatMap(fact -> fact.getValue().open().knownDay().stream())
+        answers.contains(new AnswerMeanings.Answer(Meaning.SUBJECT_DIED, new Value.YesNo(true)));
+    return answers.stream()
+        .filter(answer -> died && answer.meaning() == Meaning.INCIDENT_DATE)
+        .flatMap(answer -> answer.value().knownDay().stream())
         .filter(PartialDate::whole)
         .toList();
   }
@@ -237,34 +234,29 @@ public record CaseIdentifiers(
         : Stream.empty();
   }
 
-  private void add(String id, Value value, boolean aboutFamily) {
-    if (value instanceof Value.Rows group) {
-      boolean people = PEOPLE.matcher(id).matches();
-      group.rows().forEach(row -> row.forEach((part, cell) -> add(part, cell.open(), people)));
-    } else if (value instanceof Value.Text text) {
+  private void add(AnswerMeanings.Answer answer) {
+    Meaning meaning = answer.meaning();
+    if (answer.value() instanceof Value.Text text) {
       SCHOOL_IN_TEXT
           .matcher(text.text())
           .results()
           .forEach(school -> schools.add(SENTENCE_OPENING.matcher(school.group()).replaceAll("")));
-      if (aboutFamily) {
-        addText(id, text.text().replace(Value.Erased.MARKER, "").strip());
-      }
-    } else if (DEATH.matcher(id).matches()) {
-      value.knownDay().filter(PartialDate::whole).ifPresent(deaths::add);
-    } else if (aboutFamily && CaseSubject.identifies(id)) {
-      value.knownDay().ifPresent(births::add);
+      addText(meaning, text.text().replace(Value.Erased.MARKER, "").strip());
+    } else if (meaning == Meaning.SUBJECT_DEATH || meaning == Meaning.DEATH) {
+      answer.value().knownDay().filter(PartialDate::whole).ifPresent(deaths::add);
+    } else if (meaning == Meaning.SUBJECT_BIRTH || meaning == Meaning.BIRTH) {
+      answer.value().knownDay().ifPresent(births::add);
     }
   }
 
-  private void addText(String id, String text) {
-    if (id.endsWith("nhs-number")) {
+  private void addText(Meaning meaning, String text) {
+    if (meaning == Meaning.SUBJECT_NHS_NUMBER || meaning == Meaning.REFERENCE) {
       references.add(text);
-    } else if (SCHOOL_QUESTION.matcher(id).matches() && text.length() <= FieldKind.LONGEST_TEXT) {
+    } else if (meaning == Meaning.SCHOOL && text.length() <= FieldKind.LONGEST_TEXT) {
       schools.add(text);
-    } else if (ADDRESS.matcher(id).matches()) {
+    } else if (meaning.locatesSubject() || meaning == Meaning.ADDRESS) {
       addresses.add(text);
-    } else if ((CaseSubject.identifies(id) && !id.endsWith("sex"))
-        || OTHER_NAME.matcher(id).matches()) {
+    } else if (meaning.namesAnyone()) {
       Arrays.stream(text.split(";")).map(String::strip).forEach(names::add);
     }
   }

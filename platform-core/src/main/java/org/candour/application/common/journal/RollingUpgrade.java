@@ -44,7 +44,11 @@ public final class RollingUpgrade {
 
   /** Refuses a policy while a node that cannot parse it is serving. */
   public static void requireReadable(Framework policy, Store.Tx tx) {
-    if (Version1Additions.areUsedBy(policy)) {
+    boolean isNew = policy.declaresMeanings();
+    if (isNew) {
+      requireStopped(PREVIOUS_READINESS_LEASE, tx);
+    }
+    if (isNew || Version1Additions.areUsedBy(policy)) {
       requireStopped(OLDEST_READINESS_LEASE, tx);
     }
   }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalReader;
@@ -31,6 +32,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** Loads a partnership's cases for one transaction, and keeps the node's caches up to date. */
 public final class CaseLoader {
@@ -44,6 +46,7 @@ public final class CaseLoader {
   private final CaseJournalCache cache;
   private final AssessmentCache assessments;
   private final IdentifierCache identifiers;
+  private @Nullable AnswerMeanings answerMeanings;
 
   CaseLoader(
       PartnershipId partnership, Store.Tx tx, PartnershipData data, ReferenceDataCache node) {
@@ -149,10 +152,11 @@ public final class CaseLoader {
   /** Returns the identifiers of every case and matter, without checking access. */
   public Map<CaseRow, CaseIdentifiers> allIdentifiers() {
     Map<CaseRow, CaseIdentifiers> all = new LinkedHashMap<>();
+    List<Integer> policies = data.history().versions().stream().map(Framework::version).toList();
     List<CaseRow> missing = new ArrayList<>();
     for (CaseRow row : tx.repository(DisclosureRepository.class).everyRecord(partnership)) {
       identifiers
-          .get(partnership, row)
+          .get(partnership, row, policies)
           .ifPresentOrElse(found -> all.put(row, found), () -> missing.add(row));
     }
     List<StoredCase> loaded = inBatches(missing);
@@ -160,7 +164,7 @@ public final class CaseLoader {
       CaseRow row = missing.get(i);
       CaseIdentifiers found = identifiersIn(row, loaded.get(i).caseFile().journal());
       all.put(row, found);
-      identifiers.put(partnership, row, found);
+      identifiers.put(partnership, row, policies, found);
     }
     return all;
   }
@@ -171,7 +175,18 @@ public final class CaseLoader {
     return isMatter(row.kind())
         ? CaseIdentifiers.ofMatter(entries)
         : CaseIdentifiers.of(
-            row.reference(), entries, versions.get(versions.size() - 1).agencies());
+            row.reference(),
+            entries,
+            versions.get(versions.size() - 1).agencies(),
+            answerMeanings());
+  }
+
+  /** Returns what the answers to the partnership's questions are. */
+  public AnswerMeanings answerMeanings() {
+    if (answerMeanings == null) {
+      answerMeanings = new AnswerMeanings(data.history().versions());
+    }
+    return answerMeanings;
   }
 
   /** Whether any version of the policy has this type as a matter. */

@@ -2,6 +2,7 @@ package org.candour.application.common.request;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.store.CaseRow;
@@ -9,14 +10,14 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
 /**
- * Keeps each case's identifiers while its version tag is unchanged, for no longer than its
- * assessment.
+ * Keeps each case's identifiers while its version tag and the policy's versions are unchanged, for
+ * no longer than its assessment.
  */
 final class IdentifierCache {
   private static final long MAX_BYTES = 32L << 20;
   private static final int BYTES_PER_NAME = 400;
 
-  private record Tagged(ByteString tag, CaseIdentifiers identifiers) {}
+  private record Tagged(ByteString tag, List<Integer> policies, CaseIdentifiers identifiers) {}
 
   private final BoundedCache<Tagged> cases =
       new BoundedCache<>(
@@ -26,15 +27,16 @@ final class IdentifierCache {
           MAX_BYTES,
           tagged -> BYTES_PER_NAME * (tagged.identifiers().names().size() + 3L));
 
-  Optional<CaseIdentifiers> get(PartnershipId partnership, CaseRow row) {
+  Optional<CaseIdentifiers> get(PartnershipId partnership, CaseRow row, List<Integer> policies) {
     return cases
         .get(new JournalKey(partnership, row.id()))
-        .filter(tagged -> tagged.tag().equals(row.tag()))
+        .filter(tagged -> tagged.tag().equals(row.tag()) && tagged.policies().equals(policies))
         .map(Tagged::identifiers);
   }
 
-  void put(PartnershipId partnership, CaseRow row, CaseIdentifiers identifiers) {
-    cases.put(new JournalKey(partnership, row.id()), new Tagged(row.tag(), identifiers));
+  void put(
+      PartnershipId partnership, CaseRow row, List<Integer> policies, CaseIdentifiers identifiers) {
+    cases.put(new JournalKey(partnership, row.id()), new Tagged(row.tag(), policies, identifiers));
   }
 
   void evict(PartnershipId partnership) {

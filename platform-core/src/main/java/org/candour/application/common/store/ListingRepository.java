@@ -13,6 +13,9 @@ public interface ListingRepository {
 
   List<CaseAndListing> of(PartnershipId partnership, Collection<String> caseIds);
 
+  /** Has every case projected again, beginning with the next list that is read. */
+  void expireAll(PartnershipId partnership, Instant now);
+
   /** Returns up to {@code maximum} cases whose projections time may have changed by now. */
   List<CaseRow> expired(PartnershipId partnership, Instant now, int maximum);
 

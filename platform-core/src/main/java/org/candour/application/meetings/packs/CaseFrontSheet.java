@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -17,6 +16,7 @@ import org.candour.application.cases.family.SubjectView;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.FrontSection.Line;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -52,13 +52,6 @@ record CaseFrontSheet(
     Instant made,
     Optional<String> decision,
     List<PackedPart> readable) {
-  private static final Pattern SAFETY =
-      Pattern.compile("(immediate|present|current)-safety|(child|children|adult)-safe|safe-now");
-
-  private static final Pattern PROCEEDINGS =
-      Pattern.compile(
-          "parallel-.*|(.*-)?proceedings|(police|criminal)-investigation|inquest|family-court");
-
   private static final String NOT_RECORDED = "Not recorded";
   private static final int LONGEST_QUOTATION = 400;
   private static final int MAX_HOUSEHOLD = 10;
@@ -82,7 +75,7 @@ record CaseFrontSheet(
     sections.add(incident(subjects, entries));
     sections.add(decisionRequired());
     sections.addAll(returns(entries, places));
-    List<Line> proceedings = answers(entries, PROCEEDINGS);
+    List<Line> proceedings = answers(entries, Meaning.PROCEEDINGS);
     sections.add(
         new FrontSection(
             "Parallel proceedings",
@@ -178,7 +171,7 @@ record CaseFrontSheet(
     lines.add(
         new Line(
             "Present safety",
-            answers(entries, SAFETY).stream()
+            answers(entries, Meaning.PRESENT_SAFETY).stream()
                 .reduce((earlier, later) -> later)
                 .map(Line::text)
                 .orElse(NOT_RECORDED)));
@@ -267,24 +260,24 @@ record CaseFrontSheet(
     return entries.stream().filter(entry -> partOf(entry).isPresent());
   }
 
-  /** Returns the facts and then the answers whose ids match, oldest first. */
-  private List<Line> answers(List<KnownEntry> entries, Pattern id) {
+  /** Returns the facts and then the answers that have a meaning, oldest first. */
+  private List<Line> answers(List<KnownEntry> entries, Meaning meaning) {
     List<Line> lines = new ArrayList<>();
     for (Field fact : view.framework().facts().values()) {
-      add(fact, id, view.assessment().facts().of(fact.id()), lines);
+      add(fact, meaning, view.assessment().facts().of(fact.id()), lines);
     }
     for (KnownEntry entry : quotable(entries).toList()) {
       String step = entry.event() instanceof StepDone done ? done.step() : Paper.REFERRAL;
       for (PathwayQuestion question : Paper.questions(step, review.type())) {
         Value value = entry.event().answers().get(question.field().id());
-        add(question.field(), id, value == null ? new Value.NotKnown() : value.open(), lines);
+        add(question.field(), meaning, value == null ? new Value.NotKnown() : value.open(), lines);
       }
     }
     return lines.stream().distinct().toList();
   }
 
-  private static void add(Field field, Pattern id, Value value, List<Line> lines) {
-    if (id.matcher(field.id()).matches()
+  private static void add(Field field, Meaning meaning, Value value, List<Line> lines) {
+    if (field.meaning() == meaning
         && !(value instanceof Value.NotKnown || value instanceof Value.Erased)) {
       lines.add(new Line(field.label(), twoSentences(field.displayText(value))));
     }

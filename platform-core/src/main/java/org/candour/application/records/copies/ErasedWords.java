@@ -18,7 +18,7 @@ import org.candour.application.common.identifiers.WordIndex;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
-import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent;
@@ -39,6 +39,7 @@ final class ErasedWords {
   private final CaseLoader cases;
   private final List<List<String>> colleagues;
   private final CaseRow row;
+  private final Meanings meanings;
   private final CaseIdentifiers before;
   private final CaseIdentifiers after;
   private final IdentifierSearch searchBefore;
@@ -58,6 +59,7 @@ final class ErasedWords {
             .filter(name -> name.size() > 1)
             .toList();
     this.row = row;
+    this.meanings = data.history().meanings();
     List<JournalEntry> gone = journal.stream().map(entry -> only(entry, erased::contains)).toList();
     List<JournalEntry> left =
         journal.stream().map(entry -> only(entry, value -> !erased.contains(value))).toList();
@@ -92,7 +94,7 @@ final class ErasedWords {
                   quotable.put(text.text().strip(), gone.event().getClass());
                 }
                 if (gone.event() instanceof ReviewEvent.FactsRecorded
-                    && CaseSubject.identifies(field)) {
+                    && meanings.of(field).identifiesSubject()) {
                   facts.add(Map.entry(field, value.open()));
                 }
               }

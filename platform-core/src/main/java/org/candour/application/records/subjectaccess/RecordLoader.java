@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -57,9 +56,6 @@ import org.candour.engine.validation.Journal;
 
 /** Builds the {@link HeldRecord} of a case, meeting or person from the user's own views. */
 record RecordLoader(RequestContext request) {
-  /** No framework marks a field as a person's name, so this goes by its id. */
-  private static final Pattern NAME_FIELD =
-      Pattern.compile("(.*-)?(names?|surname|known-as)(-.*)?");
 
   /** A case with the user's own notes, and its items in the minutes of these meetings. */
   HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
@@ -284,7 +280,7 @@ record RecordLoader(RequestContext request) {
       return "";
     }
     if (Contacts.isPractitioner(id)) {
-      return Contacts.of(Journal.of(view.history()))
+      return Contacts.of(Journal.of(view.history()), view.assessment().facts().meanings())
           .person(id)
           .map(person -> " (" + person.name() + ")")
           .orElse("");
@@ -392,7 +388,7 @@ record RecordLoader(RequestContext request) {
                       .flatMap(row -> Stream.ofNullable(row.get(column.id())))
                       .flatMap(cell -> names(column, cell)));
     }
-    return value.open() instanceof Value.Text text && NAME_FIELD.matcher(field.id()).matches()
+    return value.open() instanceof Value.Text text && field.meaning().namesAnyone()
         ? Arrays.stream(text.text().split("[;\\n]")).map(String::strip)
         : Stream.empty();
   }

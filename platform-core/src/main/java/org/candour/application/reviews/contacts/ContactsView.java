@@ -55,7 +55,9 @@ public record ContactsView(
   /** Builds the view from the whole case, so the caller must have checked who it is for. */
   public static ContactsView of(CaseView view, CaseFile caseFile, List<Option> candidates) {
     CaseJournalIndex index = new CaseJournalIndex(view.assessment().knownAt(), caseFile);
-    Contacts contacts = Contacts.of(index.journal()).withSubject(view.family());
+    Contacts contacts =
+        Contacts.of(index.journal(), view.assessment().facts().meanings())
+            .withSubject(view.family());
     List<StepProgress> steps = new ArrayList<>();
     for (ReviewStatus review : view.assessment().all()) {
       ReviewJournalIndex entries =

@@ -82,7 +82,7 @@ record DraftSearch(
                     TextBlock.of(TextLocation.SUMMARY, draft.summary()),
                 TextBlock.of(TextLocation.RELEASE_DETAILS, draft.reviewer()),
                     TextBlock.of(TextLocation.RELEASE_DETAILS, draft.editionNote())),
-            CaseIdentifiers.anyErased(journal)
+            CaseIdentifiers.anyErased(journal, request.data().cases().answerMeanings())
                 ? List.of(
                     "details that were erased from the case cannot be looked for, here or in any file")
                 : List.of()));

@@ -31,6 +31,7 @@ import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
@@ -149,7 +150,7 @@ class SiblingRecordsTest {
     CaseView after = siblings.view();
     assertThat(after.family().subject().name()).isEmpty();
     assertThat(
-            Contacts.of(Journal.of(after.history()))
+            Contacts.of(Journal.of(after.history()), Meanings.UNDECLARED)
                 .withSubject(after.family())
                 .person(Family.SUBJECT))
         .isEmpty();

@@ -15,6 +15,7 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellStyle;
+import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierKind;
@@ -223,7 +224,8 @@ class IdentifierSearchTest {
                         "incident-on",
                         new Value.Moment(new OnDate(LocalDate.of(2026, 2, 23))))));
 
-    assertThat(CaseIdentifiers.of("", List.of(facts), Map.of()).deaths()).hasSize(died ? 1 : 0);
+    assertThat(CaseIdentifiers.of("", List.of(facts), Map.of(), AnswerMeanings.BUILT_IN).deaths())
+        .hasSize(died ? 1 : 0);
   }
 
   /** The manual lists these limits. */

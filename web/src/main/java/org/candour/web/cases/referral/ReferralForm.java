@@ -14,9 +14,9 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.Caller;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -172,7 +172,10 @@ record ReferralForm(
 
   /** Returns the family part, which a new case has if its referral identifies a person. */
   Optional<ReferralFamilyForm> family() {
-    return into.isEmpty() && type.referral().facts().stream().anyMatch(CaseSubject::identifies)
+    return into.isEmpty()
+            && type.referral().facts().stream()
+                .map(framework.meanings()::of)
+                .anyMatch(Meaning::identifiesSubject)
         ? Optional.of(new ReferralFamilyForm(framework, formData))
         : Optional.empty();
   }
@@ -327,7 +330,7 @@ record ReferralForm(
   Facts allFacts() {
     Map<String, Value> all = new HashMap<>(knownFacts().values());
     all.putAll(facts().values());
-    return new Facts(all);
+    return new Facts(all).meaning(framework.meanings());
   }
 
   private Stream<Field> referralFacts() {

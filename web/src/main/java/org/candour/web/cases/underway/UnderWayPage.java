@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
@@ -86,7 +85,7 @@ public record UnderWayPage(
   static UnderWayPage of(
       UnderWayForm form, UnderWayCase preview, String typesUrl, Optional<ForecastCard> forecast) {
     UnderWayOutline outline = preview.outline();
-    Predicate<UnderWayForm.Asked> identifies = asked -> CaseSubject.identifies(asked.field().id());
+    Predicate<UnderWayForm.Asked> identifies = asked -> asked.field().meaning().identifiesSubject();
     return new UnderWayPage(
         outline.type().name(),
         typesUrl + Urls.of(outline.type().id()),

@@ -57,6 +57,7 @@ public class AttentionLinks {
             attention.learning().stream().map(SharedLearningLine::task).toList(),
             returnedDrafts(caller, attention.returnedDraft()),
             attention.inheritedChanges() ? versionsWithWithdrawnChanges(caller) : List.<Link>of(),
+            ambiguousQuestions(caller, attention.ambiguousQuestions()),
             setupTasks(caller, attention.setup()),
             failedMail(caller, attention.failedMail()),
             failedWebhooks(caller, attention.failedWebhooks()))
@@ -192,6 +193,15 @@ public class AttentionLinks {
                     "Your policy change was returned. " + message,
                     Urls.of("p", caller.user().partnership().value(), "policy", "draft")))
         .toList();
+  }
+
+  private static List<Link> ambiguousQuestions(Caller caller, int count) {
+    return count == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Say what the answer is for " + Plural.count(count, "question") + " in your policy",
+                Urls.of("p", caller.user().partnership().value(), "policy", "draft", "checks")));
   }
 
   /**

@@ -1,0 +1,85 @@
+package org.candour.deploy.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
+import static org.candour.deploy.admin.PolicyEditingFixture.done;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.policy.DraftView;
+import org.candour.deploy.PreviousRelease;
+import org.candour.domain.criteria.Value;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A partnership says what the answer to its own question is")
+class DeclaredMeaningTest {
+  private static final LocalDate TODAY = LocalDate.of(2026, 12, 21);
+  private static final String FACT = "enw: { name: Enw, takes: short text";
+
+  private static int toDeclare(PolicyEditingFixture office) {
+    return office
+        .casework()
+        .home()
+        .viewWithAttention(office.user(ANN))
+        .orElseThrow()
+        .attention()
+        .ambiguousQuestions();
+  }
+
+  private static String listedSubject(PolicyEditingFixture office) {
+    return office
+        .casework()
+        .lists()
+        .browse(office.user(ANN), 1)
+        .orElseThrow()
+        .cases()
+        .rows()
+        .get(0)
+        .subject();
+  }
+
+  @Test
+  void which_ends_its_task_and_renames_a_listed_case_once_every_node_can_read_it()
+      throws Exception {
+    try (InstallationFixture own = InstallationFixture.create()) {
+      PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
+      assertThat(toDeclare(office)).isZero();
+      office.approved(
+          office.changed(ANN, office.begun(1), "\nfacts:\n", "$0  " + FACT + " }\n"), TODAY);
+      Map<String, Value> facts =
+          Map.of(
+              "enw",
+              new Value.Text("Carys Puw"),
+              "abuse",
+              new Value.Choice("suspected"),
+              "died",
+              new Value.YesNo(true));
+      done(
+          office
+              .casework()
+              .cases()
+              .refer(
+                  office.user(ANN),
+                  new ReferralCommand.Refer("rapid-review", "council", facts, Map.of()),
+                  CommandOptions.now()));
+
+      assertThat(toDeclare(office)).isEqualTo(1);
+      assertThat(listedSubject(office)).isEmpty();
+
+      DraftView declared =
+          office.changed(
+              ANN, office.begun(2), Pattern.quote(FACT), "$0, means: name of the subject");
+      new PreviousRelease(own.store()).assertBlocks(() -> office.sent(declared, TODAY.plusDays(1)));
+      office.approved(declared, TODAY.plusDays(1));
+
+      assertThat(toDeclare(office)).isZero();
+      assertThat(listedSubject(office)).isEqualTo("Carys Puw");
+    }
+  }
+}

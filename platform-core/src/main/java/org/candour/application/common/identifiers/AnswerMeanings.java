@@ -1,0 +1,96 @@
+package org.candour.application.common.identifiers;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.GuessedMeanings;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+
+/**
+ * Says what the answers in a case's journal may be, for the name check. An entry does not say which
+ * question it answered, so an answer has the meanings of every question with its id.
+ */
+public final class AnswerMeanings {
+  /** Serves entries that answer no policy's questions. */
+  public static final AnswerMeanings BUILT_IN = new AnswerMeanings(List.of());
+
+  private final Map<String, List<Field>> questions = new HashMap<>();
+  private final Set<Field> ambiguous = new HashSet<>();
+
+  /** One answer, or one cell of a repeating question's answer. */
+  record Answer(Meaning meaning, Value value) {}
+
+  /** The latest version that has a question decides what it means. */
+  public AnswerMeanings(List<Framework> versions) {
+    for (Framework version : versions) {
+      questions.putAll(
+          Stream.concat(version.facts().values().stream(), version.questions().stream())
+              .collect(Collectors.groupingBy(Field::id)));
+      ambiguous.addAll(version.ambiguousQuestions());
+    }
+  }
+
+  Stream<Answer> in(JournalEvent event) {
+    // A policy's question may have the id of a family detail, and mean something else.
+    boolean builtIn =
+        event instanceof FamilyEvent
+            || event instanceof ContactEvent
+            || event instanceof AuditEvent
+            || event instanceof CorrectionEvent;
+    return event.answers().entrySet().stream()
+        .flatMap(
+            answer -> {
+              Value value = answer.getValue().open();
+              List<Field> asked = questions.getOrDefault(answer.getKey(), List.of());
+              return Stream.concat(
+                  asked.stream().flatMap(question -> of(question, value)),
+                  builtIn || asked.isEmpty() ? byId(answer.getKey(), value) : Stream.empty());
+            });
+  }
+
+  private Stream<Answer> of(Field question, Value value) {
+    if (!(value instanceof Value.Rows group)) {
+      boolean mayBeName = question.meaning() == Meaning.UNKNOWN && ambiguous.contains(question);
+      return Stream.of(new Answer(mayBeName ? Meaning.NAME : question.meaning(), value));
+    }
+    boolean harmless = GuessedMeanings.isHarmless(question.id());
+    return cells(
+        group,
+        part ->
+            question.parts().stream()
+                .map(GroupSubfield::field)
+                .filter(
+                    field -> field.id().equals(part) && (field.means().isPresent() || !harmless))
+                .map(Field::meaning)
+                .findFirst()
+                .orElse(Meaning.UNKNOWN));
+  }
+
+  private static Stream<Answer> byId(String id, Value value) {
+    if (!(value instanceof Value.Rows group)) {
+      return Stream.of(new Answer(GuessedMeanings.ofId(id), value));
+    }
+    boolean people = GuessedMeanings.listsPeople(id);
+    return cells(group, part -> people ? GuessedMeanings.ofId(part) : Meaning.UNKNOWN);
+  }
+
+  private static Stream<Answer> cells(Value.Rows group, Function<String, Meaning> meaningOfPart) {
+    return group.rows().stream()
+        .flatMap(row -> row.entrySet().stream())
+        .map(cell -> new Answer(meaningOfPart.apply(cell.getKey()), cell.getValue().open()));
+  }
+}

@@ -1,0 +1,141 @@
+package org.candour.domain.criteria;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * Supplies a meaning for a question that declares none. Nothing else reads meaning from a
+ * question's id.
+ *
+ * <p>A wrong guess must do no harm. An answer counts as the subject's, which agencies are shown,
+ * only if every word of its id says so. It counts as someone's name, which the name check looks
+ * for, if any word suggests it.
+ */
+public final class GuessedMeanings {
+  private static final String WHOSE = "((home|child|adult|person|subject)-)?";
+  private static final String SUBJECT = "(child|baby|infant|adult|person|subject)s?";
+  private static final String NAMED_PERSON = "(?=.*\\bnames?\\b).*\\b" + SUBJECT + "\\b.*";
+  private static final String ALIAS = ".*\\bknown-as\\b.*";
+  private static final String BORN = "(.*-)?born(-on)?|.*date-of-birth.*";
+
+  /** Passes only if the id has no word that could point to anyone but the subject. */
+  private static final String ONLY_SUBJECT =
+      "(?=(("
+          + SUBJECT
+          + "|s|of|the|young|at|risk|concerned|names?|full|also|known|as|date|birth|born|on)(-|$))+$)";
+
+  /** In order of precedence. */
+  private static final List<Guess> BY_ID =
+      List.of(
+          guess(Meaning.SUBJECT_OTHER_NAMES, ONLY_SUBJECT + ALIAS),
+          guess(Meaning.SUBJECT_NAME, ONLY_SUBJECT + "(name|" + NAMED_PERSON + ")"),
+          guess(Meaning.SUBJECT_BIRTH, ONLY_SUBJECT + "(" + BORN + ")"),
+          guess(Meaning.SUBJECT_ADDRESS, WHOSE + "address"),
+          guess(Meaning.SUBJECT_POSTCODE, WHOSE + "postcode"),
+          guess(Meaning.SUBJECT_NHS_NUMBER, WHOSE + "nhs-number"),
+          guess(Meaning.SUBJECT_SEX, WHOSE + "sex"),
+          guess(Meaning.SUBJECT_ETHNICITY, WHOSE + "(ethnicity|ethnic-group)"),
+          guess(Meaning.SUBJECT_DISABILITY, WHOSE + "disability"),
+          guess(Meaning.SUBJECT_DIED, WHOSE + "died"),
+          guess(Meaning.SUBJECT_DEATH, "died-on"),
+          guess(Meaning.SUBJECT_HARMED, WHOSE + "seriously-harmed"),
+          guess(Meaning.SUBJECT_DETAIL, "(.*-)?(harmed|looked-after|care-leaver|care-needs)"),
+          guess(Meaning.INCIDENT_DATE, "incident-(on|at|date)"),
+          guess(Meaning.INCIDENT_KIND, "incident-(kind|type)"),
+          guess(Meaning.ACCOUNT, "what-happened|summary|circumstances"),
+          guess(
+              Meaning.PRESENT_SAFETY,
+              "(immediate|present|current)-safety|(child|children|adult)-safe|safe-now"),
+          guess(
+              Meaning.PROCEEDINGS,
+              "parallel-.*|(.*-)?proceedings|(police|criminal)-investigation|inquest|family-court"),
+          guess(Meaning.REFERENCE, ".*nhs-number"),
+          guess(Meaning.SCHOOL, "(.*-)?(school|nursery|college)(-name)?"),
+          guess(Meaning.ADDRESS, "(?!web-|email-).*(address|postcode)"),
+          guess(
+              Meaning.NAME,
+              NAMED_PERSON
+                  + "|"
+                  + ALIAS
+                  + "|(?=.*\\bnames?\\b).*\\b(mother|father|parent|carer|victim|perpetrator)s?\\b.*"),
+          guess(Meaning.BIRTH, BORN),
+          guess(Meaning.DEATH, ".*\\b(died|death)\\b.*"),
+          guess(
+              Meaning.OTHER,
+              "place|normally-resident|(.*-)?(abuse|in-area|aware|notified|notified-on)"
+                  + "|.*-(disputed|likely|route)|case-kind|group-incident"));
+
+  /** These would also match the service's own ids, such as that of a file's name. */
+  private static final List<Guess> BY_WORD =
+      List.of(
+          guess(Meaning.NAME, ".*\\b(fore|sur|nick)?names?\\b.*"),
+          guess(Meaning.ADDRESS, "(?!.*\\b(web|email)\\b).*\\b(address|postcode)\\b.*"));
+
+  /** Questions of the bundled frameworks that name no one, or only professionals. */
+  private static final Set<String> HARMLESS =
+      Set.of(
+          "authoriser",
+          "course-name",
+          "current-location",
+          "group-member",
+          "lead-consulted",
+          "line-manager",
+          "national-reference",
+          "safeguarding-lead",
+          "scr-panel-members");
+
+  private static final Pattern PEOPLE =
+      Pattern.compile(".*(famil|relative|household|sibling|children|people|practitioner).*");
+
+  private static final int MOST_REMEMBERED = 10_000;
+  private static final Map<String, Meaning> REMEMBERED = new ConcurrentHashMap<>();
+
+  private record Guess(Meaning meaning, Pattern id) {}
+
+  private GuessedMeanings() {}
+
+  private static Guess guess(Meaning meaning, String id) {
+    return new Guess(meaning, Pattern.compile(id));
+  }
+
+  /** Returns the meaning of a stored answer, which may belong to one of the service's own forms. */
+  public static Meaning ofId(String id) {
+    Meaning meaning = REMEMBERED.get(id);
+    if (meaning == null) {
+      meaning = first(BY_ID, id);
+      if (REMEMBERED.size() >= MOST_REMEMBERED) {
+        REMEMBERED.clear();
+      }
+      REMEMBERED.put(id, meaning);
+    }
+    return meaning;
+  }
+
+  /** Returns the meaning of a question that takes text. */
+  public static Meaning ofText(String id) {
+    Meaning meaning = ofId(id);
+    boolean open = meaning == Meaning.UNKNOWN || meaning == Meaning.DEATH;
+    return open && !isHarmless(id) ? first(BY_WORD, id) : meaning;
+  }
+
+  /** Whether neither the question nor its parts can identify someone in the case. */
+  public static boolean isHarmless(String id) {
+    return HARMLESS.contains(id);
+  }
+
+  /** Whether the rows of one of the service's own lists describe people in the case. */
+  public static boolean listsPeople(String id) {
+    return PEOPLE.matcher(id).matches();
+  }
+
+  private static Meaning first(List<Guess> guesses, String id) {
+    return guesses.stream()
+        .filter(guess -> guess.id.matcher(id).matches())
+        .map(Guess::meaning)
+        .findFirst()
+        .orElse(Meaning.UNKNOWN);
+  }
+}
