@@ -12,6 +12,7 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.RuleForm;
 import org.candour.config.form.SectionNames;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
@@ -212,6 +213,9 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
       firstLimit(step).ifPresent(limit -> remove(step, limit));
       return;
     }
+    if (KeyGroup.TIME_LIMIT_SHAPES.occursIn(step) && hasAnotherSource(entries)) {
+      detach(entries, document, step);
+    }
     boolean adding = firstLimit(step).isEmpty();
     PolicyNode limit = firstLimit(step).orElseGet(PolicyNode::empty);
     if (adding) {
@@ -239,6 +243,29 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     if (entries.changed(TYPE, "extended-by") && !entries.is("extended-by", FormField.KEEP)) {
       applyExtension(entries, document, limit);
     }
+  }
+
+  /** Whether the deadline is new where the step's source set none, or comes with its own source. */
+  private static boolean hasAnotherSource(Entries entries) {
+    String type = entries.text(TYPE);
+    boolean changed =
+        entries.changed(TYPE, type + "-of", type + "-after") || entries.amountChanged(type);
+    return changed
+        && (entries.initial().is(TYPE, "case")
+            || entries.changed(RuleForm.DOCUMENT, RuleForm.SECTION));
+  }
+
+  /**
+   * Gives a limit that is written on its step, and so shares the step's rule, a rule of its own.
+   */
+  private void detach(Entries entries, PolicyDocument document, PolicyNode step) {
+    List<String> keys = new ArrayList<>(KeyGroup.TIME_LIMIT_TERMS.keys());
+    keys.add("extension");
+    PolicyNode limit = PolicyNode.empty();
+    new SourceInputs(policy).defineRule(entries, document, limit, sentence(entries), "remind");
+    limit.putAll(step.only(keys).copy());
+    step.remove(keys);
+    step.set("limits", Stream.concat(Stream.of(limit), step.items("limits").stream()).toList());
   }
 
   private static void remove(PolicyNode step, PolicyNode limit) {

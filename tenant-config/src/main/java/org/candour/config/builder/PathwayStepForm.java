@@ -24,6 +24,7 @@ public final class PathwayStepForm extends BuilderForm {
   private static final String APPROVAL = "endorsement";
   private static final String WHO = "who";
   private static final String NEW_WHO = "who-new";
+  private static final String GATE = "gate";
 
   private final PolicyPath stepsPath;
   private final String id;
@@ -84,6 +85,7 @@ public final class PathwayStepForm extends BuilderForm {
         "escalation",
         step.has("if they disagree") ? step.text("if they disagree") : PanelForm.NOT_SET);
     values.put("on", step.text("on"));
+    values.tick(GATE, id.isEmpty());
     values.put("silence", step.has("silence means") ? step.text("silence means") : "waits");
     deadline.fill(values);
     decisionOptions.fill(values);
@@ -193,8 +195,13 @@ public final class PathwayStepForm extends BuilderForm {
         order.stepsExcept(id).stream()
             .filter(other -> order.steps().get(other.value()).has(DECISION))
             .toList();
-    return List.of(
-        FormField.select("on", "Which decision is approved or sent back?", decisions),
+    List<FormField> inputs = new ArrayList<>();
+    inputs.add(FormField.select("on", "Which decision is approved or sent back?", decisions));
+    if (id.isEmpty()) {
+      inputs.add(
+          FormField.check(GATE, "The steps that follow that decision wait for this approval"));
+    }
+    inputs.add(
         FormField.select(
             "silence",
             "What happens if there is no response by the deadline?",
@@ -207,6 +214,7 @@ public final class PathwayStepForm extends BuilderForm {
                 "The decision is sent back",
                 PanelForm.NOT_SET,
                 "Not set")));
+    return inputs;
   }
 
   @Override
@@ -239,8 +247,11 @@ public final class PathwayStepForm extends BuilderForm {
         decisionOptions.apply(entries, changed.open("options"));
         changed.set(
             "if they disagree", entries.required("escalation", "Select where a disagreement goes"));
+        if (id.isEmpty()) {
+          askForReasons(entries, document, changed, "Reasons for the decision");
+        }
       }
-      case APPROVAL -> applyApproval(entries, changed);
+      case APPROVAL -> applyApproval(entries, document, stepId);
       default -> applyTask(entries, changed);
     }
     deadline.apply(entries, document, changed);
@@ -304,7 +315,8 @@ public final class PathwayStepForm extends BuilderForm {
     }
   }
 
-  private void applyApproval(Entries entries, PolicyNode changed) {
+  private void applyApproval(Entries entries, PolicyDocument document, String stepId) {
+    PolicyNode changed = document.open(stepsPath).open(stepId);
     String decision = entries.required("on", "Select the decision that is approved");
     changed.set("on", decision);
     changed.set(
@@ -316,6 +328,19 @@ public final class PathwayStepForm extends BuilderForm {
       StepOrder.setLinks(changed, StepOrder.AFTER, others);
       changed.open("outcomes").open("approved").set("name", "Approved").set("then", "goes on");
       changed.open("outcomes").open("sent-back").set("name", "Sent back").set("then", "goes back");
+      askForReasons(entries, document, changed, "Why is it being sent back?")
+          .set("for", "sent-back");
+      if (entries.ticked(GATE)) {
+        new StepOrder(document.open(stepsPath)).holdFor(stepId);
+      }
     }
+  }
+
+  private PolicyNode askForReasons(
+      Entries entries, PolicyDocument document, PolicyNode added, String wording) {
+    PolicyNode question =
+        added.open("asks").open("reasons").set("name", wording).set("takes", "text");
+    QuestionsForm.require(policy, entries, document, question, wording);
+    return question;
   }
 }

@@ -19,6 +19,9 @@ import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 
 /** Builds the form of a referral or step: its questions, their order and which are required. */
@@ -364,8 +367,23 @@ final class QuestionsForm extends BuilderForm {
     }
     if (entries.ticked(row.field("required"))) {
       require(policy, entries, document, question, name);
+      exemptNilReturns(question);
     } else {
       question.remove(KeyGroup.REQUIRED_QUESTION.keys());
+    }
+  }
+
+  /** An agency that holds no information cannot be made to answer questions about it. */
+  private void exemptNilReturns(PolicyNode question) {
+    if (question.has("for")
+        || !(policy.framework().flatMap(path::stepIn).orElse(null) instanceof Step.Obligation duty)
+        || !(duty.owner() instanceof Owner.ByAgency)) {
+      return;
+    }
+    List<String> informative =
+        duty.answers().stream().map(Option::id).filter(id -> !duty.needsNoDetails(id)).toList();
+    if (informative.size() < duty.answers().size()) {
+      question.set("for", informative);
     }
   }
 

@@ -99,6 +99,11 @@ record StepOrder(PolicyNode steps) {
 
   /** Returns whether a step waits for itself, directly or through other steps. */
   boolean isInCycle(String id) {
+    return awaitedBy(id).contains(id);
+  }
+
+  /** Returns the steps that one waits for, directly or through others. */
+  private Set<String> awaitedBy(String id) {
     Set<String> seen = new HashSet<>();
     Deque<String> next = new ArrayDeque<>(List.of(id));
     while (!next.isEmpty()) {
@@ -108,7 +113,24 @@ record StepOrder(PolicyNode steps) {
           .filter(seen::add)
           .forEach(next::add);
     }
-    return seen.contains(id);
+    return seen;
+  }
+
+  /** Makes whatever follows a decision, or one of its outcomes, also wait for an approval of it. */
+  void holdFor(String approval) {
+    String decision = steps.get(approval).text("on");
+    Set<String> earlier = awaitedBy(approval);
+    for (String id : steps.keys()) {
+      List<String> links = new ArrayList<>(links(steps.get(id), AFTER));
+      boolean follows = links.stream().map(StepOrder::stepOf).anyMatch(decision::equals);
+      if (follows
+          && !id.equals(approval)
+          && !earlier.contains(id)
+          && !awaitedBy(id).contains(approval)) {
+        links.add(approval);
+        setLinks(steps.get(id), AFTER, links);
+      }
+    }
   }
 
   /** Returns the first step that is written below all of these and itself waits for something. */

@@ -98,7 +98,6 @@ final class LaneBuilder {
         return lastDepthAbove(depth, depth(step), gate);
       }
       if (inBranches.size() > SHORT_FORK
-          || (step instanceof Step.Endorsement endorsement && endorsement.of().equals(gate.id()))
           || inBranches.stream().anyMatch(other -> review.precedes(step.id(), other.id()))) {
         depth = Math.max(depth, depth(step));
       }

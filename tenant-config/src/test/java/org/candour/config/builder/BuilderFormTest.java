@@ -1,14 +1,20 @@
 package org.candour.config.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.config.builder.Author.STEPS;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.config.Sample;
 import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.RuleForm;
 import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.PathwayLayout;
 import org.candour.config.pathway.StepSummary;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.PathwayQuestion;
@@ -20,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("sampled")
 class BuilderFormTest {
@@ -117,6 +124,86 @@ class BuilderFormTest {
     assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
         .isTrue();
     assertThat(UnreachableSteps.in(author.review())).isEmpty();
+  }
+
+  private void addTriage() {
+    author.save(
+        STEPS,
+        "name: Triage",
+        "kind: decision",
+        MANAGER,
+        "new-option.1.name: Proceed",
+        "new-option.2.name: Stop",
+        "new-option.2.effect: closes");
+    author.save(STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop");
+    author.save(STEPS, "name: Open a file", MANAGER, "after: triage");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void an_approval_is_drawn_above_what_follows_its_decision_only_if_that_waits(boolean gate) {
+    addTriage();
+
+    author.save(
+        STEPS,
+        "name: Approve",
+        "kind: endorsement",
+        "who: independent-scrutineer",
+        "after: triage",
+        "on: triage",
+        gate ? "silence: waits" : "gate: ");
+
+    ReviewType review = author.review();
+    List<String> drawn = PathwayLayout.of(review).steps().stream().map(Step::id).toList();
+    assertThat(review.precedes("approve", "open-a-file")).isEqualTo(gate);
+    assertThat(review.precedes("approve", "tell-the-referrer")).isEqualTo(gate);
+    assertThat(drawn.indexOf("approve") < drawn.indexOf("tell-the-referrer")).isEqualTo(gate);
+    assertThat(author.value(STEPS + ".tell-the-referrer.after")).startsWith("[{triage=[stop]}");
+    assertThat(UnreachableSteps.in(review)).isEmpty();
+  }
+
+  @Test
+  void a_new_decision_needs_reasons_and_so_does_sending_it_back() {
+    addTriage();
+    author.save(
+        STEPS, "name: Approve", "kind: endorsement", "who: independent-scrutineer", "on: triage");
+
+    assertThat(
+            Stream.of("triage", "approve")
+                .flatMap(id -> author.review().step(id).orElseThrow().questions().stream()))
+        .extracting(question -> question.rule().isPresent(), PathwayQuestion::onlyFor)
+        .containsExactly(tuple(true, Set.of()), tuple(true, Set.of("sent-back")));
+  }
+
+  @Test
+  void a_compulsory_question_does_not_block_a_nil_return() {
+    author.save(
+        STEPS + ".agency-facts.asks",
+        "new-question.1.name: Last contact",
+        "new-question.1.required: yes");
+
+    Step.Obligation returns = (Step.Obligation) author.review().step("agency-facts").orElseThrow();
+    assertThat(returns.needsNoDetails("nothing-held")).isTrue();
+    assertThat(author.value(STEPS + ".agency-facts.asks.last-contact.for")).contains("given");
+  }
+
+  @Test
+  void a_deadline_that_the_law_does_not_set_cites_the_source_that_was_typed() {
+    Author adults = new Author("templates/children-and-adults");
+
+    adults.save(
+        "reviews.adult-review.steps.decision",
+        "deadline: within",
+        "within: 15",
+        RuleForm.DOCUMENT + ": " + NewSourceDocument.OWN,
+        NewSourceDocument.NAME + ": Our protocol");
+
+    Step decision =
+        adults.framework().pathway("adult-review").orElseThrow().step("decision").orElseThrow();
+    assertThat(decision.limits())
+        .extracting(limit -> limit.rule().cites().displayText())
+        .containsExactly("Our protocol");
+    assertThat(decision.rule().cites().displayText()).contains("Care Act");
   }
 
   @Test

@@ -71,7 +71,7 @@ public final class DiagramFactory {
 
   public Diagram diagram() {
     PathwayLayout layout = PathwayLayout.of(review);
-    LaneView steps = lane(layout.main(), "the referral");
+    LaneView steps = lane(layout.main(), "the referral", false);
     List<RowView> rows = new ArrayList<>(steps.rows());
     rows.add(0, new RowView(NO_LINK, List.of(cards.referral()), "", List.of(), false));
     return new Diagram(
@@ -80,7 +80,13 @@ public final class DiagramFactory {
         cards.removedSteps());
   }
 
-  private LaneView lane(Lane lane, String start) {
+  /**
+   * Draws a lane.
+   *
+   * @param apart whether other steps are drawn between it and its decision. Its first steps then
+   *     say what they wait for, because it need not be those
+   */
+  private LaneView lane(Lane lane, String start, boolean apart) {
     Set<String> forked =
         lane.rows().stream()
             .flatMap(row -> row instanceof Fork fork ? Stream.of(fork.step().id()) : Stream.empty())
@@ -88,7 +94,7 @@ public final class DiagramFactory {
     List<RowView> rows = new ArrayList<>();
     String above = start;
     List<Step> directlyAbove = List.of();
-    boolean belowBranches = false;
+    boolean belowBranches = apart;
     for (Row row : lane.rows()) {
       if (row instanceof Tier tier) {
         boolean unclear = belowBranches;
@@ -144,11 +150,13 @@ public final class DiagramFactory {
         NO_LINK,
         List.of(),
         directlyBelow ? "" : "Depending on " + quoted(fork.step()),
-        fork.branches().stream().map(branch -> branch(fork.step(), branch)).toList(),
+        fork.branches().stream()
+            .map(branch -> branch(fork.step(), branch, !directlyBelow))
+            .toList(),
         columns);
   }
 
-  private BranchView branch(Step gate, Branch branch) {
+  private BranchView branch(Step gate, Branch branch, boolean apart) {
     StepSummary summary = new StepSummary(framework, review, gate);
     List<String> effects = new ArrayList<>();
     for (Option outcome : branch.outcomes()) {
@@ -170,7 +178,7 @@ public final class DiagramFactory {
             .map(CardFactory::htmlId)
             .findFirst()
             .orElse(""),
-        lane(branch.lane(), "the outcome “" + label + "”"));
+        lane(branch.lane(), "the outcome “" + label + "”", apart));
   }
 
   private Link insert(Position position, String above) {
