@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -59,9 +60,41 @@ record ClockSelector(ReviewStatus review, Instant now) {
           .clock()
           .ifPresent(caption -> clocks.computeIfAbsent(caption, c -> new ArrayList<>()).add(step));
     }
-    return clocks.isEmpty() && !StageCalculator.declaresStages(type)
-        ? inferredClocks(type)
-        : clocks;
+    if (clocks.isEmpty()) {
+      return StageCalculator.declaresStages(type) ? clocks : inferredClocks(type);
+    }
+    Map<String, List<Step>> all = new LinkedHashMap<>();
+    List<Step> decisions = decisionsBeforeEveryClock(type);
+    if (!decisions.isEmpty()) {
+      all.put("Decision due", decisions);
+    }
+    clocks.forEach(
+        (caption, steps) ->
+            all.merge(
+                caption,
+                steps,
+                (first, more) -> Stream.concat(first.stream(), more.stream()).toList()));
+    return all;
+  }
+
+  /**
+   * Returns the main decisions that have a deadline, if the named clocks start only later. A
+   * caption on a later step must not take the decision out of the figures.
+   */
+  static List<Step> decisionsBeforeEveryClock(ReviewType type) {
+    List<Step> decisions = List.copyOf(ReviewOutcome.mainDecisions(type));
+    List<Step> onClock =
+        type.steps().stream().filter(step -> step.labels().clock().isPresent()).toList();
+    if (onClock.stream().anyMatch(decisions::contains)
+        || !withLimit(onClock, ClockSelector::countsFromStart).isEmpty()) {
+      return List.of();
+    }
+    return decisions.stream()
+        .filter(
+            step ->
+                step.limits().stream()
+                    .anyMatch(limit -> !limit.target() && limit.shape().hasDeadline()))
+        .toList();
   }
 
   /**

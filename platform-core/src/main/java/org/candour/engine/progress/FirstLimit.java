@@ -146,7 +146,7 @@ public record FirstLimit(
     return anchor instanceof DeadlineAnchor.Referral || anchor instanceof DeadlineAnchor.FactDate;
   }
 
-  /** Returns the steps of the first clock or, if the framework names none, the decisions. */
+  /** Returns the steps of the first clock or, if there is none, the decisions. */
   static List<Step> steps(ReviewType type) {
     Optional<String> clock = firstClock(type);
     return clock.isPresent()
@@ -154,8 +154,12 @@ public record FirstLimit(
         : List.copyOf(ReviewOutcome.mainDecisions(type));
   }
 
+  /** Empty if no clock is named, or if the decision has a deadline before any of them starts. */
   static Optional<String> firstClock(ReviewType type) {
-    return type.steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
+    return type.steps().stream()
+        .flatMap(step -> step.labels().clock().stream())
+        .findFirst()
+        .filter(clock -> ClockSelector.decisionsBeforeEveryClock(type).isEmpty());
   }
 
   private long span() {

@@ -1,0 +1,39 @@
+package org.candour.config.paths;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.Map;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.StatutoryClock;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A decision's deadline")
+class DecisionDeadlineTest {
+  private static final String DEADLINE = "decide: { within: 10 days, of: referral,";
+
+  private static CaseDriver referred(String caption) {
+    String policy =
+        ListsCase.FRAMEWORK
+            .replace("decide: {", DEADLINE)
+            .replace("shown: {", "shown: { within: 6 months, of: decide, " + caption);
+    CaseDriver driver =
+        CaseDriver.of(ListsCase.read(policy).framework().orElseThrow()).post("manager", "director");
+    return driver.by("manager").refers("appraisal", "council", Map.of(), Map.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "clock: Report due,"})
+  void is_measured_whether_or_not_a_later_step_has_a_clock(String caption) {
+    CaseDriver driver = referred(caption);
+    assertThat(ReviewProgress.of(driver.review(), driver.now()).clock().map(StatutoryClock::due))
+        .contains(LocalDate.of(2026, 3, 12));
+
+    driver.on("2026-03-20").by("director").does(driver.decides("decide", "review", Map.of()));
+
+    assertThat(FirstLimit.of(driver.review()).flatMap(FirstLimit::onTime)).contains(false);
+  }
+}
