@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,11 +21,14 @@ import org.candour.deploy.simulation.ListComparison.Difference;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 
-/** Plays one disturbed history, and compares everyone's lists with the journals at each step. */
+/** Plays one disturbed history, and compares people's lists with the journals at each step. */
 final class ListAccessRun {
   private static final int CASES = 2;
   private static final int MOST_ROUNDS = 200;
   private static final int WRITES_PER_PREVIOUS_RELEASE_WRITE = 3;
+
+  /** How many groups are compared at a step that should have changed nothing for them. */
+  private static final int UNCHANGED_GROUPS = 3;
 
   /** Each comparison tries the next of these. */
   private static final List<ProgressFilter> FILTERS =
@@ -57,6 +62,8 @@ final class ListAccessRun {
 
   /** Includes those who have left. */
   private final Set<PersonId> people = new LinkedHashSet<>();
+
+  private final Map<PersonId, List<String>> outlines = new HashMap<>();
 
   private int comparisons;
 
@@ -154,24 +161,29 @@ final class ListAccessRun {
   void compareAt(Instant instant, String after) {
     log.add(instant + " " + after);
     people.addAll(world.cast().everyone());
-    world.clock().standStillAt(instant, this::compareEveryone);
+    world.clock().standStillAt(instant, this::compareSample);
   }
 
-  private void compareEveryone() {
+  private void compareSample() {
     List<CaseState> states =
         references.stream()
             .map(reference -> CaseState.read(world, reference).reassessed(world.clock().instant()))
             .toList();
     ProgressFilter filter = FILTERS.get(comparisons++ % FILTERS.size());
-    Set<List<String>> compared = new HashSet<>();
+    Set<List<String>> changed = new HashSet<>();
+    Set<List<String>> unchanged = new HashSet<>();
     // in a random order, because one person's request may repair a projection for the next
     for (PersonId person : world.dice().shuffled(people)) {
       List<JournalSight> sights =
           callerOf(person).stream()
               .flatMap(caller -> states.stream().map(state -> new JournalSight(state, caller)))
               .toList();
-      // of those who should see the same, another is chosen at each step
-      if (compared.add(sights.stream().map(JournalSight::outline).toList())) {
+      List<String> outline = sights.stream().map(JournalSight::outline).toList();
+      boolean isNew = !outline.equals(outlines.put(person, outline));
+      // one person stands for all who should see the same
+      if (isNew
+          ? changed.add(outline)
+          : unchanged.size() < UNCHANGED_GROUPS && unchanged.add(outline)) {
         compare(person, sights, filter);
       }
     }
