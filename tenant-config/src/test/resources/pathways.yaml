@@ -22,7 +22,7 @@ outside: { ministry: The Ministry }
 facts:
   died: { name: The person died, takes: yes or no, personal: no }
   directed: { name: The Mayor directed it, takes: yes or no, personal: no }
-  seen-as: { name: How the council sees it, takes: short text, personal: no }
+  seen-as: { name: How the council sees it, takes: short text, means: something else, personal: no }
 bodies:
   panel:
     name: Panel

@@ -7,6 +7,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -53,5 +54,10 @@ public record CaseFile(
   public CaseFile plus(JournalEntry entry) {
     Journal longer = journal.plus(List.of(entry));
     return new CaseFile(subject, longer, frameworks, calendar, appointments);
+  }
+
+  /** Returns the family members and practitioners to contact, and the promises made to them. */
+  public Contacts contacts() {
+    return Contacts.of(journal(), frameworks().meanings());
   }
 }

@@ -63,7 +63,7 @@ record ContactValidator(
       Family family =
           Family.of(caseFile.journal(), Instant.MAX)
               .withFacts(context.assessment().facts(), context.framework());
-      Contacts contacts = Contacts.of(caseFile).withSubject(family);
+      Contacts contacts = caseFile.contacts().withSubject(family);
       new ContactValidator(context, caseFile, contacts, result).validate(event);
     }
   }

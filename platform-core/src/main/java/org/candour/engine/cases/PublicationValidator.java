@@ -27,7 +27,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleasableFiles;
@@ -267,7 +266,7 @@ record PublicationValidator(
    * A family must not learn of a report from the news, so going ahead without them takes a reason.
    */
   private void requireFamilyPrepared(Target target) {
-    if (Contacts.of(caseFile).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
+    if (caseFile.contacts().in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
       return;
     }
     for (Step owed :

@@ -8,7 +8,6 @@ import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.PlanRequirements;
-import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.ValidationResult;
 
@@ -40,7 +39,7 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
 
   /** A step can be closed without a record for each person only with a reason. */
   private void validatePeople(Step step, String option, ForEach list) {
-    boolean empty = Contacts.of(caseFile).in(list).isEmpty();
+    boolean empty = caseFile.contacts().in(list).isEmpty();
     boolean explained =
         step instanceof Step.Obligation duty
             && duty.answers().stream().skip(1).anyMatch(answer -> answer.id().equals(option));

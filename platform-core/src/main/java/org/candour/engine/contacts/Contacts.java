@@ -21,7 +21,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -94,10 +93,6 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
             contact(id, sequence, details.getOrDefault(id, Map.of()), family)
                 .ifPresent(people::add));
     return new Contacts(people, List.copyOf(promises.values()));
-  }
-
-  public static Contacts of(CaseFile caseFile) {
-    return of(caseFile.journal(), caseFile.frameworks().meanings());
   }
 
   /**

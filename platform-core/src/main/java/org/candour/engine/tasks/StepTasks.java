@@ -21,7 +21,6 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
-import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
@@ -202,7 +201,7 @@ record StepTasks(
   private boolean awaitsFamilyList(Step step, TaskOwner owner) {
     return step.items().isFor(StepItems.ForEach.FAMILY_MEMBER)
         && isOutsideUnit(step, owner)
-        && Contacts.of(caseFile).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
+        && caseFile.contacts().in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
   }
 
   /** Only the business unit can add actions, so another owner has no plan to send until then. */

@@ -152,7 +152,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
   }
 
   private List<Contact> listed(ForEach list) {
-    return Contacts.of(run().caseFile()).in(list);
+    return run().caseFile().contacts().in(list);
   }
 
   private void recommend() {

@@ -19,6 +19,7 @@ import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
@@ -243,13 +244,18 @@ class MeaningTest {
     assertThat(readBySchool(after, driver.now())).containsExactly("Jayden Reed");
   }
 
-  private static List<String> errors(String yaml) {
-    return ListsCase.read(yaml).frameworkErrors().stream().map(FrameworkError::message).toList();
+  private static List<String> errors(Kind kind, String yaml) {
+    List<FrameworkError> errors = ListsCase.read(yaml).frameworkErrors();
+    assertThat(errors).extracting(FrameworkError::kind).containsExactly(kind);
+    return errors.stream().map(FrameworkError::message).toList();
   }
 
   @Test
   void must_suit_the_type_of_answer() {
-    assertThat(errors(policy(List.of(line("when", Meaning.SUBJECT_BIRTH, "")), Fact::declared)))
+    assertThat(
+            errors(
+                Kind.WRONG_MEANING,
+                policy(List.of(line("when", Meaning.SUBJECT_BIRTH, "")), Fact::declared)))
         .containsExactly(
             "“when” cannot be “date of birth of the subject”, which needs a date as its answer.");
   }
@@ -259,7 +265,8 @@ class MeaningTest {
     String question =
         "asks: { enw: { name: Enw, takes: short text, means: name of the subject } }, facts: [";
 
-    assertThat(errors(policy(FACTS, Fact::declared).replace("facts: [", question)))
+    assertThat(
+            errors(Kind.WRONG_MEANING, policy(FACTS, Fact::declared).replace("facts: [", question)))
         .containsExactly(
             "“Enw” cannot be “name of the subject”, which needs a case detail rather than a question on one form.");
   }
@@ -268,7 +275,7 @@ class MeaningTest {
   void that_a_subject_has_only_once_is_not_asked_twice_by_one_referral() {
     List<Fact> facts = List.of(FACTS.get(0), line("enw", Meaning.SUBJECT_NAME, ""));
 
-    assertThat(errors(policy(facts, Fact::declared)))
+    assertThat(errors(Kind.MEANING_TWICE, policy(facts, Fact::declared)))
         .containsExactly(
             "One referral asks for “enw” and “child-name”, and both are “name of the subject”.");
   }

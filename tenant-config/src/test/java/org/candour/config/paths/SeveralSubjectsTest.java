@@ -22,7 +22,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.junit.jupiter.api.Test;
 
@@ -166,7 +165,7 @@ class SeveralSubjectsTest {
     assertThat(notice(driver).state()).isEqualTo(StepStatus.State.OPEN);
     assertThat(notice(driver).subjects()).containsExactly(SIBLING);
     assertThat(notice(driver).due().get(0).day()).contains(LocalDate.of(2026, 4, 20));
-    assertThat(Contacts.of(driver.caseFile()).person(SIBLING)).isEmpty();
+    assertThat(driver.caseFile().contacts().person(SIBLING)).isEmpty();
     assertThat(notice(driver.does(notified())).state()).isEqualTo(StepStatus.State.MET);
   }
 
