@@ -252,7 +252,7 @@ final class Disturbances {
     for (ReviewStatus review : state.assessment().reviews()) {
       for (StepStatus step : review.steps()) {
         Set<String> questions =
-            step.step().questions().stream()
+            step.step().askedQuestions().stream()
                 .filter(question -> question.field().kind() == FieldKind.NARRATIVE)
                 .map(question -> question.field().id())
                 .collect(Collectors.toSet());
