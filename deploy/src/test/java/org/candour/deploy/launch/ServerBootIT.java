@@ -29,7 +29,9 @@ class ServerBootIT {
 
     RunningService.start(home, RunningService.freePort(), Map.of(), options).close();
 
+    // the recorder can lose the details of a thread that ends quickly
     assertThat(RecordingFile.readAllEvents(threads))
+        .filteredOn(start -> start.getThread("thread") != null)
         .map(start -> start.getThread("thread").getJavaName())
         .contains("GF Domain XML")
         .noneMatch(name -> name.startsWith("RunLevelControllerThread"));
