@@ -5,6 +5,7 @@
 #   x-words    the value comes from an open-ended list of terms, and is spelled with plain hyphens and spaces
 #   x-first    the field is shown initially; the others are under "More settings"
 #   x-example  the hint below the field, where users write the value differently from the YAML
+#   x-hint     the hint below a field that has no example to show
 #   x-kind     the label of the variant that this key selects; a chain of "if" becomes one question
 #   x-asks     the label of that question; the default is "What type is it?"
 #   x-flat     the variants' fields are shown as one list, with no such question
@@ -647,10 +648,10 @@ $defs:
         $ref: '#/$defs/text'
         examples: [Say “none” if there is none.]
       means:
-        title: What is the answer?
+        title: What kind of information is this?
         x-first: true
-        x-example: Agencies that are asked for information see only what identifies the subject. Names, dates and addresses are
-          looked for before anything is published.
+        x-hint: Names, dates and addresses are looked for before anything is published. The subject is the child or adult that the
+          case is about. Anyone else who must not be identified, such as an informant, is someone in the case.
         description: What the answer is, and whose. It decides what asked agencies see and what the name check looks for.
         enum: [name of the subject, other names of the subject, date of birth of the subject, address of the subject,
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
@@ -760,10 +761,10 @@ $defs:
         $ref: '#/$defs/text'
         examples: [Say “none” if there is none.]
       means:
-        title: What is the answer?
+        title: What kind of information is this?
         x-first: true
-        x-example: Agencies that are asked for information see only what identifies the subject. Names, dates and addresses are
-          looked for before anything is published.
+        x-hint: Names, dates and addresses are looked for before anything is published. The subject is the child or adult that the
+          case is about. Anyone else who must not be identified, such as an informant, is someone in the case.
         description: What the answer is, and whose. It decides what asked agencies see and what the name check looks for.
         enum: [name of the subject, other names of the subject, date of birth of the subject, address of the subject,
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,

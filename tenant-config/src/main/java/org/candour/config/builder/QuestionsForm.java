@@ -15,10 +15,12 @@ import org.candour.config.form.PolicyIdGenerator;
 import org.candour.config.form.ReturnQuestions;
 import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.SectionNames;
+import org.candour.config.parser.KeywordSet;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -171,7 +173,10 @@ final class QuestionsForm extends BuilderForm {
       } else {
         inputs.add(FormField.text(row.field("name"), "Question"));
         inputs.add(FormField.select(row.field("type"), "Type of answer", types()));
-        inputs.add(FormField.select(row.field("means"), "What is the answer?", MEANINGS));
+        inputs.add(
+            FormField.select(row.field("means"), "What kind of information is this?", MEANINGS)
+                .withHint(
+                    "Select one if it can identify anyone, such as a relative or an informant. It is then looked for before anything is published."));
         inputs.add(FormField.text(row.field("hint"), "Hint (optional)"));
         inputs.add(
             FormField.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
@@ -330,6 +335,13 @@ final class QuestionsForm extends BuilderForm {
     }
     if (entries.changed(row.field("means"))) {
       question.set("means", entries.text(row.field("means")));
+    }
+    FieldKind kind = KeywordSet.STANDALONE_KINDS.meanings().getOrDefault(type, FieldKind.CHOICE);
+    if (Meaning.withKeyword(question.text("means"))
+        .filter(meaning -> !kind.is(meaning.shape()))
+        .isPresent()) {
+      entries.reject(
+          row.field("means"), "Select a kind of information that suits the type of answer");
     }
     applyRequired(entries, document, row, question, name);
   }

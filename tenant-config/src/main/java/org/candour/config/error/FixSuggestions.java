@@ -71,9 +71,9 @@ final class FixSuggestions {
           "Add “even when closed: yes”, or name the outcomes that it follows in “after”.";
       case NOTHING_FOLLOWS -> "Add a step that follows it, or add “counts as”.";
       case NEVER_ASKED -> "Ask for it in the referral or in a step.";
-      case WRONG_MEANING -> "Change what the answer is, or change the question.";
-      case MEANING_TWICE -> "Change what one of the answers is, or ask only one of them.";
-      case NO_MEANING -> "Say what the answer is, with “means”.";
+      case WRONG_MEANING -> "Choose another kind of information, or another type of answer.";
+      case MEANING_TWICE -> "Choose another kind of information for one of them, or ask only one.";
+      case NO_MEANING -> "Say so with “means”.";
       case NEVER_TABLED -> "Choose a month in which the group meets.";
       case MISSING -> "Add “" + a + "”.";
       case NO_PARTS -> "Add its content, or remove it.";

@@ -98,9 +98,9 @@ final class FrameworkErrorMessages {
       case MEANING_TWICE ->
           "One referral asks for “" + a + "” and “" + b + "”, and both are “" + c + "”.";
       case NO_MEANING ->
-          "The policy does not say what the answer to “"
+          "The policy does not say what kind of information “"
               + a
-              + "” is. Until it does, it is treated as identifying someone other than the subject.";
+              + "” asks for. Until it does, agencies are not shown the answer, and it is looked for before anything is published.";
       case NEVER_TABLED ->
           "“" + a + "” is only on the agenda in " + b + ", but “" + c + "” meets in other months.";
       case NOBODY_OWNS -> "No one can be responsible for this: " + a + ".";

@@ -37,7 +37,7 @@ public final class FormErrorFormatter {
           Map.entry(
               Kind.DROPPED_WHEN_CLOSED,
               "Keep it when the review ends, or make it follow only the other outcomes."),
-          Map.entry(Kind.NO_MEANING, "Select what the answer is."),
+          Map.entry(Kind.NO_MEANING, "Select the kind of information."),
           Map.entry(Kind.NOT_ONE_OF, "Select one of these."),
           Map.entry(Kind.NOT_AN_ANSWER, "Select one of that question's answers."),
           Map.entry(Kind.ANSWER_NOT_SAID, "Select the answer that is needed."));

@@ -247,7 +247,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
     /** Returns a sample value for free-text fields. Structured inputs need none. */
     private static String hint(Kind kind, PolicyNode schema) {
       if (kind != Kind.TEXT && kind != Kind.LINES) {
-        return "";
+        return schema.findText("x-hint").orElse("");
       }
       String example =
           schema

@@ -51,7 +51,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("text", FieldKind.NARRATIVE);
 
   /** The field types allowed outside a repeating group. */
-  static final KeywordSet<FieldKind> STANDALONE_KINDS =
+  public static final KeywordSet<FieldKind> STANDALONE_KINDS =
       KINDS
           .and("chronology", FieldKind.CHRONOLOGY)
           .and("cases", FieldKind.CASES)

@@ -325,9 +325,8 @@ class BuilderFormTest {
     String means = "new-question.1.means: name of someone in the case";
 
     assertThat(author.errors(ASKS, question, means, "new-question.1.type: date"))
-        .singleElement()
-        .asString()
-        .contains("which needs text as its answer");
+        .containsExactly(
+            "new-question.1.means: Select a kind of information that suits the type of answer");
     author.save(ASKS, question, means, "new-question.1.type: short text");
 
     assertThat(author.framework().field("pwy-syn-poeni").orElseThrow().means())

@@ -200,7 +200,9 @@ public class AttentionLinks {
         ? List.of()
         : List.of(
             Link.to(
-                "Say what the answer is for " + Plural.count(count, "question") + " in your policy",
+                "Confirm the kind of information for "
+                    + Plural.count(count, "question")
+                    + " in your policy",
                 Urls.of("p", caller.user().partnership().value(), "policy", "draft", "checks")));
   }
 
