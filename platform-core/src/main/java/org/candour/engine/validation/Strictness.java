@@ -1,15 +1,26 @@
 package org.candour.engine.validation;
 
-/** Which requirements refuse a command. One that does not is flagged on the entry instead. */
+/**
+ * Which requirements refuse a command. One that does not is flagged on the entry instead. Each
+ * level has the requirements of those before it.
+ */
 public enum Strictness {
   /**
    * For API versions before 2026-12-26, which cannot supply documents or newly required answers.
    */
   LENIENT,
 
-  /** For API version 2026-12-26 and framework examples, which predate the strict requirements. */
+  /** For API version 2026-12-26, which predates the strict requirements. */
   PARTIAL,
 
-  /** For pages, API versions from 2026-12-30, and every version if the installation is strict. */
-  FULL
+  /** For API version 2026-12-30, which has the requirements of release 1.0.0. */
+  STRICT,
+
+  /** For pages, the newest API version, and every version if the installation is strict. */
+  FULL;
+
+  /** Whether the requirements that were introduced at that level apply at this one. */
+  public boolean includes(Strictness level) {
+    return compareTo(level) >= 0;
+  }
 }

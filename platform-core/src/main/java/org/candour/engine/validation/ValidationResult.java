@@ -85,8 +85,8 @@ public final class ValidationResult {
   }
 
   /**
-   * Adds the violation of a requirement that refuses only an act under {@linkplain Strictness#FULL
-   * full} strictness. A report of the past, or a released client's act, takes effect with a flag.
+   * Adds the violation of a requirement that refuses only an act, from {@link Strictness#STRICT}. A
+   * report of the past, or an earlier client's act, takes effect with a flag.
    *
    * @param gap what is missing, as a sentence without personal data
    */
@@ -103,7 +103,22 @@ public final class ValidationResult {
    * it.
    */
   public void addStrictRefusal(Reason reason, String gap) {
-    if (strictness == Strictness.FULL) {
+    if (strictness.includes(Strictness.STRICT)) {
+      addViolation(reason);
+    } else {
+      flag(EntryFlag.Kind.GAP, reason, gap);
+    }
+  }
+
+  /**
+   * Adds the violation of a requirement that no released API version has. It refuses only an act
+   * under {@link Strictness#FULL}. A report of the past, or a released client's act, takes effect
+   * and is flagged as incomplete.
+   *
+   * @param gap what is missing, as a sentence without personal data
+   */
+  public void addNewestRequirement(Reason reason, String gap) {
+    if (strictness == Strictness.FULL && basis == EntryBasis.ACT) {
       addViolation(reason);
     } else {
       flag(EntryFlag.Kind.GAP, reason, gap);
@@ -144,7 +159,7 @@ public final class ValidationResult {
    * released client's act, is recorded without effect.
    */
   public void refuseOrLeaveOwed(Reason reason, String message) {
-    if (strictness == Strictness.FULL && basis == EntryBasis.ACT) {
+    if (strictness.includes(Strictness.STRICT) && basis == EntryBasis.ACT) {
       addViolation(reason.withRule(reason.rule().orElseThrow().at(Enforcement.REFUSE)));
     }
     waits = true;

@@ -185,7 +185,7 @@ public class YamlPolicyTexts implements PolicyTextService {
     return DraftComparison.of(base, text).stream()
         .map(
             comparison ->
-                strictness == Strictness.FULL
+                strictness.includes(Strictness.STRICT)
                     ? comparison.departures()
                     : comparison.departuresWithoutObstacles())
         .flatMap(List::stream)

@@ -46,7 +46,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
     CommandOptions body = of(json);
     if (body.basis() == EntryBasis.REPORT
         && body.happened().isEmpty()
-        && strictness() == Strictness.FULL) {
+        && strictness().includes(Strictness.STRICT)) {
       throw InvalidRequestException.of("happened", "A past event needs a valid “happened”.");
     }
     return new CommandOptions(
@@ -88,8 +88,11 @@ public record CommandOptionsParser(HttpHeaders headers) {
   }
 
   static Strictness strictness(LocalDate version, boolean strict) {
-    if (strict || version.isAfter(ApiVersionFallbacks.DECEMBER_26)) {
+    if (strict || version.isAfter(ApiVersionFallbacks.DECEMBER_30)) {
       return Strictness.FULL;
+    }
+    if (version.isAfter(ApiVersionFallbacks.DECEMBER_26)) {
+      return Strictness.STRICT;
     }
     return version.isBefore(ApiVersionFallbacks.DECEMBER_26)
         ? Strictness.LENIENT

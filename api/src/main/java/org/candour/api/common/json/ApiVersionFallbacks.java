@@ -65,10 +65,13 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
 
   /** The API version of release 1.0.0. */
-  private static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
+  public static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
+
+  /** The API version of everything added since release 1.0.0. */
+  private static final LocalDate DECEMBER_31 = LocalDate.of(2026, 12, 31);
 
   /** The version at the top of the specification. A fallback names its own date, never this. */
-  public static final LocalDate NEWEST = DECEMBER_30;
+  public static final LocalDate NEWEST = DECEMBER_31;
 
   /** The first API version with partial dates (a year, or a month and year). */
   public static final LocalDate PARTLY_KNOWN = DECEMBER;

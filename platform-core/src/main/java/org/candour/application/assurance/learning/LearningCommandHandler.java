@@ -311,7 +311,7 @@ record LearningCommandHandler(
             .findFirst();
     if (earliest.isPresent()
         && step.state() == StepStatus.State.OPEN
-        && options.strictness() == Strictness.FULL) {
+        && options.strictness().includes(Strictness.STRICT)) {
       throw refusal(
           Reason.input(
               "audience",

@@ -55,7 +55,7 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
               .withRemedy("Send it yourself."));
     }
     List<Option> types = ((Step.Obligation) status.step()).answers();
-    if (context.options().strictness() == Strictness.FULL
+    if (context.options().strictness().includes(Strictness.STRICT)
         && !types.isEmpty()
         && types.stream().noneMatch(type -> askForWord.answer().equals(Optional.of(type.id())))) {
       throw RollbackException.refused(Reason.input("answer", "Select the type of return."));

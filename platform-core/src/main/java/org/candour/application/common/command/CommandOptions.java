@@ -74,14 +74,16 @@ public record CommandOptions(
 
   /** Applies {@code namesChecked}, by which a released client confirms matches without a reason. */
   public CommandOptions withNamesChecked(boolean checked) {
-    return checked && matchReason.isEmpty() && strictness != Strictness.FULL
+    return checked && matchReason.isEmpty() && !strictness.includes(Strictness.STRICT)
         ? confirmingMatches("Confirmed through the API without a reason.")
         : this;
   }
 
   /** Whether a released client reports a past event without its date. */
   public boolean isUndated() {
-    return basis == EntryBasis.REPORT && happened.isEmpty() && strictness != Strictness.FULL;
+    return basis == EntryBasis.REPORT
+        && happened.isEmpty()
+        && !strictness.includes(Strictness.STRICT);
   }
 
   /** Returns a copy that records the event on behalf of whoever did it, at this time. */

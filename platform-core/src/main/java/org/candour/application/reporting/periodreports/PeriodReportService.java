@@ -301,7 +301,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     }
     // Checked before the PDF is attached, and also when the business unit sends it for its owner.
     int challenges = read(user, key, LocatedReport::countOpenChallenges).orElse(0);
-    if (challenges > 0 && options.strictness() == Strictness.FULL) {
+    if (challenges > 0 && options.strictness().includes(Strictness.STRICT)) {
       return new Outcome.Refused<>(List.of(Challenges.refusal(challenges)));
     }
     List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
