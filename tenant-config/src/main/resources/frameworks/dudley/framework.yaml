@@ -3,17 +3,12 @@
 
 partnership: dudley
 name: Dudley Safeguarding People Partnership
-version: 5
+version: 6
 in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Fifth version. An audit's report is drafted from its results and findings, and a finding of good practice is acknowledged.
-  The Rapid Review meeting records its outcome, its reasons, whether immediate action is needed and whether an alternative
-  review would suit. Everything else is written once, in the report, which starts from the referral and cannot be signed off without it.
-  No one is asked to confirm what the record shows, such as how a referral was sent or that a signed-off report is complete. Other
-  confirmations become guidance beside the work. An agency that attaches its management review no longer has to answer its sections too.
-  An adult's referral asks the name first. The SAR Panel has one due date, at eight weeks. No deadline, quorum or notice is removed.
+  Sixth version. Each question says what its answer is, and whose.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020

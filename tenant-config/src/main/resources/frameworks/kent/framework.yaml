@@ -2,16 +2,10 @@
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
-version: 5
+version: 6
 in force from: 2020-03-09
 changes: >-
-  Fifth version. The Rapid Review Group's meeting records only the criteria, the outcome, the reasons and the view on a national review.
-  Everything else that the framework says must be recorded is written once, in the report, which cannot be signed off without it.
-  No one is asked to confirm what the case already shows, such as who decided or whether the meeting was minuted.
-  The agency summaries are collated as they arrive. A dispute about a request is raised in the case details.
-  Supervising a review, writing to the reviewer and notifying inspectorates are guidance beside the work, instead of tasks.
-  So are the ticks about the pack, the covering letter and avoiding harm in a publication.
-  Participants accept a confidentiality statement that they can read. No deadline, decision or statutory notice has changed.
+  Sixth version. Each question says what its answer is, and whose.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020

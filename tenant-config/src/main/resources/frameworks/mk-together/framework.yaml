@@ -3,18 +3,12 @@
 
 partnership: mk-together
 name: MK Together
-version: 5
+version: 6
 in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01
 changes: >-
-  Fifth version. An audit's report is drafted from its results and findings, and the Section 11 audit now has one.
-  There are fewer tasks, and no deadline, quorum, decision or notice has changed. You no longer record that a rapid review
-  was facilitated or that work on a review has started, or confirm who sits on a domestic homicide review panel. A desktop exercise is
-  recorded with its meeting. Tasks to invite the family and practitioners to contribute end when the final report is signed off.
-  In a child's case, the panel records its outcome, the criteria and its reasons. Learning, good practice, safety and the view on a national
-  review are written once, in the report. Many tasks now have a sentence of guidance, and referrals ask for the person's name first.
-  The partners confirm the resolution of a dispute that the scrutineer has facilitated.
+  Sixth version. Each question says what its answer is, and whose.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews

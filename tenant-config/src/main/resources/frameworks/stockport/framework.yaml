@@ -3,17 +3,11 @@
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
-version: 5
+version: 6
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
-  Fifth version. An audit's report is drafted from its results and findings.
-  The panel records its decision and reasons and, for a learning review, the conclusion of Form A. Its other questions
-  become guidance. A case has one due date, the next panel in the calendar. No one is asked to confirm what the record shows: that
-  chronologies were combined, that a review was carried out, or what the attached terms of reference say. One notice gives the findings
-  to the Board and the Implementation and Training Sub Groups. Further meetings and taking the learning forward are guidance, not tasks.
-  The referral asks the child's name first. A review in another form has a report, findings and an action plan, as a learning review does.
-  No decision, endorsement or statutory notice is removed.
+  Sixth version. Each question says what its answer is, and whose.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
