@@ -72,13 +72,15 @@ x-key-groups:
   # Skipped when a national rule is compared: they are presentation, or are compared on the parsed step.
   neutral: [guidance, name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, milestone,
     concept, counts as, otherwise, report, register, columns, reference prefix, reminders, notice says, template,
-    prefill, means, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
+    prefill, means, yes if, leads to, measured by, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
   # Adding one relaxes a rule.
   relaxing: [replaced by, done with, when, for, unless answered, needed until, only who answered, until, closes]
   # Lists that are stricter for being longer.
   cumulative lists: [tells, facts, each of, not if]
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
+  # The previous release cannot parse a policy that has one.
+  unreleased: [means, yes if, leads to, measured by, key events in]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -657,7 +659,9 @@ $defs:
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
-          account of what happened, how people are being kept safe, parallel proceedings, name of someone in the case,
+          account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
+          reasons for the decision, family and household, relationship to the subject, whether a relative is living,
+          whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
           reference number of someone in the case, name of a school or care setting, something else]
         examples: [name of someone in the case]
@@ -770,7 +774,9 @@ $defs:
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
-          account of what happened, how people are being kept safe, parallel proceedings, name of someone in the case,
+          account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
+          reasons for the decision, family and household, relationship to the subject, whether a relative is living,
+          whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
           reference number of someone in the case, name of a school or care setting, something else]
         examples: [name of someone in the case]
@@ -827,6 +833,12 @@ $defs:
         description: What happened on the date that the fact holds.
         $ref: '#/$defs/text'
         examples: [the council became aware]
+      yes if:
+        title: Which of its answers count as yes?
+        x-names: [its answers]
+        description: For coded answers that say whether the subject died or was seriously harmed, those that count as yes.
+        $ref: '#/$defs/texts'
+        examples: [death]
       stays yes:
         title: Once it is yes, can only a correction undo it?
         description: Whether a later form is refused if it replaces a yes. Use it for something that has happened, such as a
@@ -2893,6 +2905,14 @@ $defs:
         description: Its category in terms that all partnerships share.
         $ref: '#/$defs/text'
         examples: [rapid review]
+      measured by:
+        title: Which step’s deadline says whether a case was on time?
+        x-names: [steps]
+        x-first: true
+        x-hint: Overview and the reports use it. If you select no step, it is the deadline for the decision.
+        description: The steps whose deadline the figures measure. The default is the decision.
+        $ref: '#/$defs/texts'
+        examples: ['[decision]']
       for:
         title: Which cases is it for?
         x-first: true
@@ -4350,6 +4370,12 @@ $defs:
         description: Its category in terms that all partnerships share.
         $ref: '#/$defs/texts'
         examples: [no-further-action]
+      leads to:
+        title: Which statutory review does it lead to, if any?
+        x-first: true
+        description: The kind of statutory review that follows, for comparison with other partnerships.
+        enum: [child practice review, adult review, domestic abuse death review, another statutory review]
+        examples: [adult review]
       reopens:
         title: Which steps are then repeated?
         x-names: [steps]
@@ -5270,6 +5296,11 @@ $defs:
         description: The steps that record sending the report. Their pages link to it.
         $ref: '#/$defs/texts'
         examples: ['[outcome-sent]']
+      key events in:
+        title: Which section lists the key events?
+        description: The id of the section that lists the chronology's key events. The default is the one that shows the agencies.
+        $ref: '#/$defs/text'
+        examples: [what-happened]
       signed off by:
         title: Who signs it off?
         x-names: [posts, chairs]

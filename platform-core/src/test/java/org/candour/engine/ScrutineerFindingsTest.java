@@ -78,7 +78,8 @@ class ScrutineerFindingsTest {
             Optional.empty(),
             Map.of(),
             Optional.empty(),
-            Optional.of(audit));
+            Optional.of(audit),
+            List.of());
     CaseScenario blank =
         CaseScenario.blank(
             Northshire.version(1, day("Thu 1 Jan 2026"), type), "Mon 2 Mar 2026 9:00");

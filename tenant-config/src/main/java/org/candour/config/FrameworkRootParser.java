@@ -24,6 +24,7 @@ import org.candour.config.parser.RemindersParser;
 import org.candour.config.parser.RetentionParser;
 import org.candour.config.parser.ReviewParser;
 import org.candour.config.parser.SymbolKind;
+import org.candour.config.schema.KeyGroup;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Agency;
@@ -75,7 +76,8 @@ final class FrameworkRootParser {
                 .flatMap(root::text)
                 .map(this::day)
                 .orElse(LocalDate.EPOCH),
-            root.text("changes"));
+            root.text("changes"),
+            root.hasAnywhere(KeyGroup.UNRELEASED.keys()));
     Map<String, String> words = texts(root, "words");
     Map<String, Agency> agencies = root.subsections("agencies", this::agency);
     Map<String, Post> posts = root.subsections("posts", this::post);

@@ -98,7 +98,7 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
     return home.folder().resolve("heads");
   }
 
-  TreeHeadDirectory headsFolder() {
+  public TreeHeadDirectory headsFolder() {
     return new TreeHeadDirectory(heads());
   }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -72,7 +73,7 @@ record Answers(Dice dice, LocalDate today) {
       facts.put(
           field.id(),
           field.kind() == FieldKind.TEXT
-              ? new Value.Text("Quillon Zedwick")
+              ? new Value.Text(dice.words().map(UniqueWords::next).orElse("Quillon Zedwick"))
               : new Answers(dice, day).to(field, Set.of()));
     }
     return facts;
@@ -83,7 +84,8 @@ record Answers(Dice dice, LocalDate today) {
     Map<String, Value> answers = new HashMap<>();
     for (PathwayQuestion question : questions) {
       String id = question.field().id();
-      if (question.rule().isPresent()
+      if ((question.rule().isPresent()
+              || (dice.words().isPresent() && question.field().kind().is(Meaning.Shape.TEXT)))
           && !question.isDocument()
           && question.applies(option, facts.with(answers))
           && !question.isExcusedBy(answers)) {
@@ -125,7 +127,12 @@ record Answers(Dice dice, LocalDate today) {
       case MONEY -> new Value.Money(100_000);
       case PERSON -> new Value.Text("Ysolde Varnham");
       case CASES, DOCUMENT -> new Value.NotKnown();
-      case TEXT, NARRATIVE -> new Value.Text(TEXT);
+      case TEXT -> new Value.Text(dice.words().map(UniqueWords::next).orElse(TEXT));
+      case NARRATIVE ->
+          new Value.Text(
+              dice.words()
+                  .map(words -> words.next() + " was invented for the simulation.")
+                  .orElse(TEXT));
       case GROUP, CHRONOLOGY -> new Value.Rows(List.of(row(field)));
     };
   }

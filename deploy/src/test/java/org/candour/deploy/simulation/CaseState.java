@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,8 +48,13 @@ record CaseState(String reference, CaseFile file, Assessment assessment, List<Ta
     return assessment.about();
   }
 
+  /** Returns the tasks whose time has come, in an order that the policy's file does not affect. */
   List<Task> current() {
-    return tasks.stream().filter(task -> task.isCurrent(now())).toList();
+    return tasks.stream()
+        .filter(task -> task.isCurrent(now()))
+        .sorted(
+            Comparator.comparing(Task::review).thenComparing(Task::kind).thenComparing(Task::step))
+        .toList();
   }
 
   /** Returns the actions that their owner or the business unit has yet to deal with. */

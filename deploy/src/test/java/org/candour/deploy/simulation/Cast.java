@@ -100,7 +100,8 @@ final class Cast {
   /** Appoints a new person, from the first of the agencies that the policy accepts. */
   private PersonId fill(Opening opening) {
     PersonId person = next(opening.label());
-    execute(new PersonCommand.NamePerson(person, "Person " + appointed));
+    execute(
+        new PersonCommand.NamePerson(person, "Person " + appointed, Optional.of(address(person))));
     List<Role> choices =
         opening.employers().stream().map(agency -> new Role(agency, opening.holding())).toList();
     roles.put(person, Attempts.firstAccepted(choices, role -> execute(appointment(person, role))));
@@ -122,7 +123,7 @@ final class Cast {
   }
 
   private PersonId next(String label) {
-    return new PersonId(label + "-" + ++appointed);
+    return new PersonId("p%03d-%s".formatted(++appointed, label));
   }
 
   /**

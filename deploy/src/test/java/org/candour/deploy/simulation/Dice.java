@@ -4,10 +4,18 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
-/** The source of every choice, so that a seed repeats a run. */
-record Dice(Random random) {
+/**
+ * The source of every choice, so that a seed repeats a run.
+ *
+ * @param words present if people answer every question that takes text, each with a word of its own
+ */
+record Dice(Random random, Optional<UniqueWords> words) {
+  Dice(Random random) {
+    this(random, Optional.empty());
+  }
 
   boolean oneIn(int times) {
     return random.nextInt(times) == 0;

@@ -9,6 +9,7 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
 
 /** A bundled partnership's framework, or a template. */
 record Policy(String id, boolean template) {
@@ -47,5 +48,17 @@ record Policy(String id, boolean template) {
 
   static Services services(InstallationFixture installation) {
     return Services.on(installation.store(), EARLIEST_START);
+  }
+
+  ByteString text() {
+    return template
+        ? InstallationFixture.TEXTS.begun(
+            id,
+            new TemplateParameters(
+                partnership(),
+                "Simulated Partnership",
+                BankHolidays.ENGLAND_AND_WALES,
+                EARLIEST_START))
+        : InstallationFixture.TEXTS.bundled().get(id);
   }
 }

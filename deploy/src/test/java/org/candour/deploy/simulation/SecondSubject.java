@@ -66,7 +66,8 @@ record SecondSubject(World world, CaseState state) {
     same.forEach(
         (id, value) -> {
           if (world.framework().meanings().of(id) == Meaning.SUBJECT_DIED) {
-            facts.put(id, new Value.YesNo(false));
+            facts.put(
+                id, value instanceof Value.YesNo ? new Value.YesNo(false) : new Value.NotKnown());
           } else if (value instanceof Value.YesNo && !world.dice().oneIn(4)) {
             facts.put(id, world.dice().oneIn(3) ? new Value.YesNo(world.dice().oneIn(2)) : value);
           }

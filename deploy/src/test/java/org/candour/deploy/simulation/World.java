@@ -2,6 +2,7 @@ package org.candour.deploy.simulation;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,10 +10,13 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
 
 /** One simulated partnership. */
 record World(Services services, Framework framework, Cast cast, Dice dice, Tally tally) {
@@ -20,6 +24,22 @@ record World(Services services, Framework framework, Cast cast, Dice dice, Tally
   static World open(InstallationFixture installation, Policy policy, long seed) {
     Services services = Policy.services(installation);
     return of(services, policy.open(services), seed);
+  }
+
+  /** Opens a partnership that wrote its own policy. */
+  static World open(InstallationFixture installation, ByteString policy, long seed) {
+    Services services = Policy.services(installation);
+    Framework framework = InstallationFixture.TEXTS.framework(policy);
+    services.clock().advanceTo(LondonTime.startOf(framework.inForceFrom()));
+    installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              TenantProvisioner.open(
+                  tx, framework.partnership(), framework, policy, services.clock().instant());
+              return framework;
+            });
+    return of(services, framework, seed);
   }
 
   /** Fills a partnership that has just been opened. */
@@ -30,6 +50,11 @@ record World(Services services, Framework framework, Cast cast, Dice dice, Tally
         new Cast(services, framework),
         new Dice(new Random(seed * 1_000_003 + framework.partnership().value().hashCode())),
         new Tally(services.clock()));
+  }
+
+  World withUniqueWords() {
+    return new World(
+        services, framework, cast, new Dice(dice.random(), Optional.of(new UniqueWords())), tally);
   }
 
   Casework casework() {

@@ -24,10 +24,7 @@ public record Incident(Facts facts) {
   public record Account(String question, String text) {}
 
   public boolean wasDeath() {
-    return facts.isYes(Meaning.SUBJECT_DIED)
-        || facts
-            .valuesOf(Meaning.INCIDENT_KIND)
-            .anyMatch(value -> value.equals(new Value.Choice("death")));
+    return facts.isYes(Meaning.SUBJECT_DIED);
   }
 
   /** Returns "Death" or "Serious harm", if either is recorded. */

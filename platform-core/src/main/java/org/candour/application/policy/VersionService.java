@@ -20,6 +20,7 @@ import org.candour.application.people.PartnershipJournal;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.framework.PolicyMeanings;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -120,7 +121,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   public static int ambiguousQuestions(RequestContext request) {
     List<Framework> versions = request.data().history().versions();
     return request.caller().inBusinessUnit()
-        ? versions.get(versions.size() - 1).ambiguousQuestions().size()
+        ? new PolicyMeanings(versions.get(versions.size() - 1)).countAmbiguous()
         : 0;
   }
 

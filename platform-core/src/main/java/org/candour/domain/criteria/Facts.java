@@ -68,8 +68,7 @@ public record Facts(
     return values.entrySet().stream()
         .anyMatch(
             fact ->
-                fact.getValue().open() instanceof Value.YesNo answer
-                    && answer.yes()
+                meanings.isYes(fact.getKey(), fact.getValue().open())
                     && meanings.of(fact.getKey()) == meaning);
   }
 

@@ -1,14 +1,16 @@
 package org.candour.domain.criteria;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Supplies a meaning for a question that declares none. Nothing else reads meaning from a
- * question's id.
+ * Supplies the meanings that a policy does not declare, from its ids and names.
  *
  * <p>A wrong guess must do no harm. An answer counts as the subject's, which agencies are shown,
  * only if every word of its id says so. It counts as someone's name, which the name check looks
@@ -44,7 +46,7 @@ public final class GuessedMeanings {
           guess(Meaning.SUBJECT_HARMED, WHOSE + "seriously-harmed"),
           guess(Meaning.SUBJECT_DETAIL, "(.*-)?(harmed|looked-after|care-leaver|care-needs)"),
           guess(Meaning.INCIDENT_DATE, "incident-(on|at|date)"),
-          guess(Meaning.INCIDENT_KIND, "incident-(kind|type)"),
+          guess(Meaning.SUBJECT_DIED, "incident-(kind|type)"),
           guess(Meaning.ACCOUNT, "what-happened|summary|circumstances"),
           guess(
               Meaning.PRESENT_SAFETY,
@@ -87,6 +89,28 @@ public final class GuessedMeanings {
           "safeguarding-lead",
           "scr-panel-members");
 
+  private static final Map<String, Meaning> NARRATIVES =
+      Map.of("reasons", Meaning.REASONS, "involvement", Meaning.INVOLVEMENT);
+
+  private static final Map<String, Meaning> FAMILY_PARTS =
+      Map.of(
+          "name",
+          Meaning.NAME,
+          "born",
+          Meaning.BIRTH,
+          "address",
+          Meaning.ADDRESS,
+          "relationship",
+          Meaning.RELATIONSHIP,
+          "status",
+          Meaning.LIVING,
+          "household",
+          Meaning.IN_HOUSEHOLD);
+
+  private static final Pattern NAMES =
+      Pattern.compile(
+          "\\p{Lu}[\\p{L}’'-]*+([ ,;\\r\\n]++(\\p{Ll}{1,3} )?\\p{Lu}[\\p{L}’'-]*+){1,8}");
+
   private static final Pattern PEOPLE =
       Pattern.compile(".*(famil|relative|household|sibling|children|people|practitioner).*");
 
@@ -119,6 +143,55 @@ public final class GuessedMeanings {
     Meaning meaning = ofId(id);
     boolean open = meaning == Meaning.UNKNOWN || meaning == Meaning.DEATH;
     return open && !isHarmless(id) ? first(BY_WORD, id) : meaning;
+  }
+
+  /** Returns the meaning of a question that takes a narrative. */
+  public static Meaning ofNarrative(String id) {
+    return NARRATIVES.containsKey(id) ? NARRATIVES.get(id) : ofText(id);
+  }
+
+  /** Returns the meaning of a question that takes a list of entries. */
+  public static Meaning ofList(String id) {
+    return id.equals("family") ? Meaning.FAMILY : ofId(id);
+  }
+
+  /** Returns the meaning of a part of a list of relatives. */
+  public static Meaning ofFamilyPart(String id) {
+    return FAMILY_PARTS.getOrDefault(id, Meaning.UNKNOWN);
+  }
+
+  /** Returns the coded answers of a fact that count as yes for its guessed meaning. */
+  public static List<String> yesOptions(String id) {
+    return ofId(id) == Meaning.SUBJECT_DIED ? List.of("death") : List.of();
+  }
+
+  /**
+   * Returns the kind of review that a statutory outcome leads to, if its name suggests only one.
+   */
+  public static Optional<StatutoryReview> ofOutcome(String name) {
+    String words = name.toLowerCase(Locale.UK);
+    List<StatutoryReview> suggested =
+        Stream.of(StatutoryReview.values()).filter(kind -> suggests(words, kind)).toList();
+    return suggested.size() == 1 ? Optional.of(suggested.get(0)) : Optional.empty();
+  }
+
+  private static boolean suggests(String words, StatutoryReview kind) {
+    return switch (kind) {
+      case CHILD -> words.contains("child") || words.contains("serious case");
+      case ADULT -> words.contains("adult");
+      case DOMESTIC_ABUSE -> words.contains("domestic");
+      case OTHER -> false;
+    };
+  }
+
+  /** Whether a section of a report is the one that lists the key events. */
+  public static boolean listsKeyEvents(String section) {
+    return section.equals("what-happened");
+  }
+
+  /** Whether an answer holds nothing but a few capitalised words, as one or more full names do. */
+  public static boolean looksLikeNames(String answer) {
+    return NAMES.matcher(answer.strip()).matches();
   }
 
   /** Whether neither the question nor its parts can identify someone in the case. */

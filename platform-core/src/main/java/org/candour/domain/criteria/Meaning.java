@@ -23,6 +23,12 @@ public enum Meaning {
   ACCOUNT("account of what happened", Shape.TEXT),
   PRESENT_SAFETY("how people are being kept safe", Shape.ANY),
   PROCEEDINGS("parallel proceedings", Shape.ANY),
+  INVOLVEMENT("involvement of the agency", Shape.TEXT),
+  REASONS("reasons for the decision", Shape.TEXT),
+  FAMILY("family and household", Shape.LIST),
+  RELATIONSHIP("relationship to the subject", Shape.TEXT),
+  LIVING("whether a relative is living", Shape.TEXT),
+  IN_HOUSEHOLD("whether a relative is in the household", Shape.TEXT),
   NAME("name of someone in the case", Shape.TEXT),
   BIRTH("date of birth of someone in the case", Shape.DATE),
   DEATH("date of death of someone in the case", Shape.DATE),
@@ -30,8 +36,7 @@ public enum Meaning {
   REFERENCE("reference number of someone in the case", Shape.TEXT),
   SCHOOL("name of a school or care setting", Shape.TEXT),
   OTHER("something else", Shape.ANY),
-  /** A choice whose option “death” says that the subject died. It cannot be declared. */
-  INCIDENT_KIND("", Shape.ANY),
+
   /** Nothing was declared, and the id suggests nothing. */
   UNKNOWN("", Shape.ANY);
 
@@ -41,6 +46,7 @@ public enum Meaning {
     TEXT_OR_CHOICE,
     DATE,
     YES_OR_NO,
+    LIST,
     ANY
   }
 
@@ -115,5 +121,10 @@ public enum Meaning {
   /** Whether a referral can have only one answer with it. */
   public boolean isSingle() {
     return needsFact() && this != SUBJECT_OTHER_NAMES && this != SUBJECT_DETAIL;
+  }
+
+  /** Whether it belongs to a list of relatives, or to a part of one. */
+  public boolean needsList() {
+    return this == FAMILY || this == RELATIONSHIP || this == LIVING || this == IN_HOUSEHOLD;
   }
 }

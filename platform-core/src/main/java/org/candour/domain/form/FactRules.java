@@ -1,13 +1,20 @@
 package org.candour.domain.form;
 
+import java.util.List;
+
 /**
- * How a fact of a case may change.
+ * What a framework can say of a fact, but not of other questions.
  *
  * @param staysYes whether only a correction can undo a yes, because it records that something
  *     happened
  * @param newlyRequired whether clients of older API versions are flagged, rather than refused, for
  *     undoing that yes or for a date in the wrong order
+ * @param yesIf the coded answers that count as yes, if its meaning is a yes or no
  */
-public record FactRules(boolean staysYes, boolean newlyRequired) {
-  public static final FactRules NONE = new FactRules(false, false);
+public record FactRules(boolean staysYes, boolean newlyRequired, List<String> yesIf) {
+  public static final FactRules NONE = new FactRules(false, false, List.of());
+
+  public FactRules {
+    yesIf = List.copyOf(yesIf);
+  }
 }

@@ -203,7 +203,26 @@ public record Field(
   /** Returns the declared meaning, or else the guessed one. */
   public Meaning meaning() {
     return means.orElseGet(
-        () -> kind.is(Meaning.Shape.TEXT) ? GuessedMeanings.ofText(id) : GuessedMeanings.ofId(id));
+        () ->
+            switch (kind) {
+              case TEXT, PERSON -> GuessedMeanings.ofText(id);
+              case NARRATIVE -> GuessedMeanings.ofNarrative(id);
+              case GROUP -> GuessedMeanings.ofList(id);
+              default -> GuessedMeanings.ofId(id);
+            });
+  }
+
+  /** Returns the answers that count as yes: yes itself, or some of a fact's coded answers. */
+  public List<Value> yesAnswers() {
+    if (kind == FieldKind.YES_NO) {
+      return List.of(new Value.YesNo(true));
+    }
+    List<String> coded = means.isPresent() ? factRules.yesIf() : GuessedMeanings.yesOptions(id);
+    return options.stream()
+        .map(Option::id)
+        .filter(coded::contains)
+        .<Value>map(Value.Choice::new)
+        .toList();
   }
 
   /**
@@ -211,6 +230,9 @@ public record Field(
    * name.
    */
   public boolean isAmbiguous() {
+    if (kind == FieldKind.GROUP) {
+      return !ambiguousParts().isEmpty();
+    }
     if (means.isPresent() || GuessedMeanings.isHarmless(id)) {
       return false;
     }
@@ -221,6 +243,18 @@ public record Field(
       case DAY, MOMENT -> guessed == Meaning.BIRTH || guessed == Meaning.DEATH;
       default -> false;
     };
+  }
+
+  /** Returns the parts of a list that may name someone, although nothing suggests that they do. */
+  public List<Field> ambiguousParts() {
+    if (GuessedMeanings.isHarmless(id)) {
+      return List.of();
+    }
+    return parts.stream()
+        .map(GroupSubfield::field)
+        .filter(part -> part.isAmbiguous() && part.meaning() == Meaning.UNKNOWN)
+        .filter(part -> GuessedMeanings.ofFamilyPart(part.id()) == Meaning.UNKNOWN)
+        .toList();
   }
 
   /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */

@@ -124,8 +124,14 @@ public enum FieldKind {
       case TEXT_OR_CHOICE -> this == TEXT || this == NARRATIVE || this == CHOICE;
       case DATE -> this == DAY || this == MOMENT;
       case YES_OR_NO -> this == YES_NO;
+      case LIST -> this == GROUP;
       case ANY -> true;
     };
+  }
+
+  /** Whether an answer of this kind can be a name, an address or a date of birth. */
+  public boolean mayIdentify() {
+    return is(Meaning.Shape.TEXT) || is(Meaning.Shape.DATE);
   }
 
   /** Whether clients of API versions before 2026-12-26 can give an answer of this kind. */

@@ -1,7 +1,6 @@
 package org.candour.domain.framework;
 
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,8 +29,6 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.form.Field;
-import org.candour.domain.form.GroupSubfield;
-import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -60,9 +57,18 @@ public record Framework(
     Rulebook rulebook,
     Administration administration) {
 
-  /** Which version of whose policy this is. */
+  /**
+   * Which version of whose policy this is.
+   *
+   * @param usesNewLanguage whether its text has anything that the previous release cannot parse
+   */
   public record Edition(
-      PartnershipId partnership, String name, int version, LocalDate inForceFrom, String changes) {}
+      PartnershipId partnership,
+      String name,
+      int version,
+      LocalDate inForceFrom,
+      String changes,
+      boolean usesNewLanguage) {}
 
   /**
    * How days are counted.
@@ -282,7 +288,8 @@ public record Framework(
 
   /** Returns a copy with another version number and effective date. */
   public Framework withVersion(int number, LocalDate from) {
-    Edition other = new Edition(partnership(), name(), number, from, changes());
+    Edition other =
+        new Edition(partnership(), name(), number, from, changes(), edition.usesNewLanguage());
     return new Framework(
         other, dayCounting, glossary, structure, procedures, rulebook, administration);
   }
@@ -441,36 +448,7 @@ public record Framework(
 
   /** Returns what this version says that its facts mean. */
   public Meanings meanings() {
-    return PartsById.of(facts())
-        .derived(
-            "meanings",
-            () ->
-                new Meanings(
-                    facts().values().stream()
-                        .filter(fact -> fact.means().isPresent())
-                        .collect(Collectors.toMap(Field::id, Field::meaning))));
-  }
-
-  /** Whether any fact or question, or any part of one, declares its meaning. */
-  public boolean declaresMeanings() {
-    return Stream.of(facts().values(), appointmentQuestions().values(), questions())
-        .flatMap(Collection::stream)
-        .flatMap(
-            field ->
-                Stream.concat(Stream.of(field), field.parts().stream().map(GroupSubfield::field)))
-        .anyMatch(field -> field.means().isPresent());
-  }
-
-  /** Returns the facts and referral questions whose meaning the business unit should declare. */
-  public List<Field> ambiguousQuestions() {
-    return Stream.concat(
-            facts().values().stream(),
-            caseTypes().stream()
-                .flatMap(type -> type.referral().questions().stream())
-                .map(PathwayQuestion::field))
-        .filter(Field::isAmbiguous)
-        .distinct()
-        .toList();
+    return PartsById.of(facts()).derived("meanings", () -> new PolicyMeanings(this).ofFacts());
   }
 
   public Optional<Body> body(String id) {

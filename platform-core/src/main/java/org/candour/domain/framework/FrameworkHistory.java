@@ -3,13 +3,10 @@ package org.candour.domain.framework;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
-import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.learning.Themes;
 
@@ -80,15 +77,7 @@ public record FrameworkHistory(
   public Meanings meanings() {
     Meanings all = Meanings.UNDECLARED;
     for (Framework version : versions) {
-      Meanings own = version.meanings();
-      if (version.facts().keySet().containsAll(all.declared().keySet())) {
-        all = own;
-      } else {
-        Map<String, Meaning> merged = new HashMap<>(all.declared());
-        merged.keySet().removeIf(version.facts()::containsKey);
-        merged.putAll(own.declared());
-        all = new Meanings(merged);
-      }
+      all = all.followedBy(version.meanings(), version.facts().keySet());
     }
     return all;
   }

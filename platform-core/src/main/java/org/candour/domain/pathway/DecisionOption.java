@@ -3,6 +3,8 @@ package org.candour.domain.pathway;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.GuessedMeanings;
+import org.candour.domain.criteria.StatutoryReview;
 import org.candour.domain.rule.Rule;
 
 /**
@@ -12,6 +14,7 @@ import org.candour.domain.rule.Rule;
  * @param rule the rule that withholds it
  * @param concepts its meaning in shared terms, so that partnerships can be compared despite local
  *     wording
+ * @param leadsTo the statutory review that the framework says it leads to
  * @param effect its effect on the review
  */
 public record DecisionOption(
@@ -20,6 +23,7 @@ public record DecisionOption(
     Optional<Criterion> onlyWhen,
     Optional<Rule> rule,
     Set<String> concepts,
+    Optional<StatutoryReview> leadsTo,
     OutcomeEffect effect) {
   public DecisionOption {
     concepts = Set.copyOf(concepts);
@@ -32,6 +36,16 @@ public record DecisionOption(
       Optional<Criterion> onlyWhen,
       Optional<Rule> rule,
       Set<String> concepts) {
-    this(id, label, onlyWhen, rule, concepts, OutcomeEffect.none());
+    this(id, label, onlyWhen, rule, concepts, Optional.empty(), OutcomeEffect.none());
+  }
+
+  /** Whether it leads to a review that a statute requires. */
+  public boolean isStatutory() {
+    return concepts.contains("statutory-review");
+  }
+
+  /** Returns the declared kind of statutory review, or else the guessed one. */
+  public Optional<StatutoryReview> statutoryReview() {
+    return leadsTo.or(() -> isStatutory() ? GuessedMeanings.ofOutcome(label) : Optional.empty());
   }
 }

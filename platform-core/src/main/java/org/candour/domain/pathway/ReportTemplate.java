@@ -2,6 +2,7 @@ package org.candour.domain.pathway;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.criteria.GuessedMeanings;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -13,6 +14,7 @@ import org.candour.domain.rule.Sentence;
  * @param decisions the decisions and endorsements that it reports, in order
  * @param sentAt the steps that record sending it
  * @param signer who signs it off; empty for the chair of the meeting that decided
+ * @param keyEventsIn the section that the framework says lists the key events
  */
 public record ReportTemplate(
     String name,
@@ -22,6 +24,7 @@ public record ReportTemplate(
     List<String> decisions,
     List<String> sentAt,
     Optional<Owner> signer,
+    Optional<String> keyEventsIn,
     List<Section> sections) {
 
   public ReportTemplate {
@@ -86,6 +89,19 @@ public record ReportTemplate(
 
   public Optional<Section> section(String id) {
     return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  /** Whether a section lists the chronology's key events. By default they go with the agencies. */
+  public boolean listsKeyEvents(Section section) {
+    return keyEventsIn
+        .or(
+            () ->
+                sections.stream()
+                    .map(Section::id)
+                    .filter(GuessedMeanings::listsKeyEvents)
+                    .findFirst())
+        .map(section.id()::equals)
+        .orElseGet(() -> section.shows().contains(Listing.AGENCIES));
   }
 
   /** Whether any section is drafted from a fact or question. */

@@ -26,6 +26,7 @@ import org.candour.domain.rule.Rule;
  * @param mails step-specific email settings, by step
  * @param report the report that it sends to an outside body, if any
  * @param matter present if it is a matter, which is about no person and is not a case
+ * @param measuredBy the steps whose deadline says whether it was on time; empty if not declared
  */
 public record ReviewType(
     String id,
@@ -42,13 +43,15 @@ public record ReviewType(
     Optional<String> otherwise,
     Map<String, StepMailSettings> mails,
     Optional<ReportTemplate> report,
-    Optional<MatterType> matter) {
+    Optional<MatterType> matter,
+    List<String> measuredBy) {
   public ReviewType {
     tests = List.copyOf(tests);
     steps = StepList.of(steps);
     prohibits = List.copyOf(prohibits);
     blind = Map.copyOf(blind);
     mails = Map.copyOf(mails);
+    measuredBy = List.copyOf(measuredBy);
   }
 
   /** Creates a review type with no step-specific email settings and no report. */
@@ -80,7 +83,8 @@ public record ReviewType(
         otherwise,
         Map.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** The id of the case's own pathway, which is not a review. */
@@ -114,7 +118,8 @@ public record ReviewType(
         Optional.empty(),
         mails,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** Returns whether a decision goes on its body's next agenda as soon as it is open. */

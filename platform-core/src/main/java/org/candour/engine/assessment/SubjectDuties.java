@@ -80,8 +80,8 @@ record SubjectDuties(
         .flatMap(
             notice ->
                 now.idsOf(Meaning.SUBJECT_DIED)
-                    .filter(fact -> now.of(fact).equals(new Value.YesNo(true)))
-                    .filter(fact -> index.factsAt(notice).of(fact).equals(new Value.YesNo(false)))
+                    .filter(fact -> now.meanings().isYes(fact, now.of(fact)))
+                    .filter(fact -> now.meanings().isNo(fact, index.factsAt(notice).of(fact)))
                     .flatMap(fact -> index.firstToSet(fact, notice).stream())
                     .min(Comparator.comparing(KnownEntry::sequence)));
   }

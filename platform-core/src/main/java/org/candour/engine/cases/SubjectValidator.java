@@ -80,7 +80,7 @@ record SubjectValidator(CaseContext context, Family family, ValidationResult res
     }
     if (member.hasDied()
         && field.get().meaning() == Meaning.SUBJECT_DIED
-        && value.equals(new Value.YesNo(false))) {
+        && fields.framework().meanings().isNo(id, value)) {
       return Optional.of(
           Reason.input(id, "This person’s family details say that they died.")
               .withRemedy("If that is wrong, change those details first."));

@@ -119,8 +119,10 @@ public record SubjectFields(Framework framework) {
         member.born().ifPresent(born -> own.put(fact.id(), born));
       } else if (fact.meaning() == Meaning.SUBJECT_DEATH) {
         member.diedOn().ifPresent(day -> own.put(fact.id(), day));
-      } else if (member.hasDied() && fact.meaning() == Meaning.SUBJECT_DIED) {
-        own.put(fact.id(), new Value.YesNo(true));
+      } else if (member.hasDied()
+          && fact.meaning() == Meaning.SUBJECT_DIED
+          && fact.yesAnswers().size() == 1) {
+        own.put(fact.id(), fact.yesAnswers().get(0));
       }
     }
     for (Field detail : FamilyFields.ofSubject()) {

@@ -60,13 +60,17 @@ record ClockSelector(ReviewStatus review, Instant now) {
           .clock()
           .ifPresent(caption -> clocks.computeIfAbsent(caption, c -> new ArrayList<>()).add(step));
     }
-    if (clocks.isEmpty()) {
-      return StageCalculator.declaresStages(type) ? clocks : inferredClocks(type);
+    if (clocks.isEmpty() && !StageCalculator.declaresStages(type) && type.measuredBy().isEmpty()) {
+      return inferredClocks(type);
     }
     Map<String, List<Step>> all = new LinkedHashMap<>();
-    List<Step> decisions = decisionsBeforeEveryClock(type);
-    if (!decisions.isEmpty()) {
-      all.put("Decision due", decisions);
+    List<Step> measured = MeasuredSteps.of(type).lackingClock();
+    if (!measured.isEmpty() && !type.isMatter() && !type.isAssurance()) {
+      all.put(
+          measured.stream().allMatch(Step.Decision.class::isInstance)
+              ? "Decision due"
+              : "Outcome due",
+          measured);
     }
     clocks.forEach(
         (caption, steps) ->
@@ -75,26 +79,6 @@ record ClockSelector(ReviewStatus review, Instant now) {
                 steps,
                 (first, more) -> Stream.concat(first.stream(), more.stream()).toList()));
     return all;
-  }
-
-  /**
-   * Returns the main decisions that have a deadline, if the named clocks start only later. A
-   * caption on a later step must not take the decision out of the figures.
-   */
-  static List<Step> decisionsBeforeEveryClock(ReviewType type) {
-    List<Step> decisions = List.copyOf(ReviewOutcome.mainDecisions(type));
-    List<Step> onClock =
-        type.steps().stream().filter(step -> step.labels().clock().isPresent()).toList();
-    if (onClock.stream().anyMatch(decisions::contains)
-        || !withLimit(onClock, ClockSelector::countsFromStart).isEmpty()) {
-      return List.of();
-    }
-    return decisions.stream()
-        .filter(
-            step ->
-                step.limits().stream()
-                    .anyMatch(limit -> !limit.target() && limit.shape().hasDeadline()))
-        .toList();
   }
 
   /**

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
@@ -57,13 +56,12 @@ public record FirstLimit(
 
   /** Measures a review. Empty if no binding limit has started. */
   public static Optional<FirstLimit> of(ReviewStatus review) {
-    PathwayOutline outline = PathwayOutline.of(review.type());
-    // Without a clock, a later decision that has no limit does not hold up an earlier one.
+    MeasuredSteps measured = PathwayOutline.of(review.type()).measured();
     List<StepStatus> steps =
-        review.statusesOf(outline.firstLimit()).stream()
+        review.statusesOf(measured.steps()).stream()
             .filter(
                 step ->
-                    outline.firstOnClock() || binding(step).anyMatch(due -> due.day().isPresent()))
+                    measured.allNeeded() || binding(step).anyMatch(due -> due.day().isPresent()))
             .toList();
     Optional<LocalDate> met =
         steps.stream().allMatch(StepStatus::isDone)
@@ -111,7 +109,7 @@ public record FirstLimit(
    */
   public static Optional<FirstLimit> of(
       ReviewType type, LocalDate received, Optional<LocalDate> met, WorkingCalendar calendar) {
-    return steps(type).stream()
+    return PathwayOutline.of(type).measured().steps().stream()
         .flatMap(step -> step.limits().stream())
         .filter(limit -> !limit.target() && limit.onlyWhen().isEmpty())
         .flatMap(limit -> periods(limit.shape()))
@@ -144,22 +142,6 @@ public record FirstLimit(
 
   private static boolean isStartOfCase(DeadlineAnchor anchor) {
     return anchor instanceof DeadlineAnchor.Referral || anchor instanceof DeadlineAnchor.FactDate;
-  }
-
-  /** Returns the steps of the first clock or, if there is none, the decisions. */
-  static List<Step> steps(ReviewType type) {
-    Optional<String> clock = firstClock(type);
-    return clock.isPresent()
-        ? type.steps().stream().filter(step -> step.labels().clock().equals(clock)).toList()
-        : List.copyOf(ReviewOutcome.mainDecisions(type));
-  }
-
-  /** Empty if no clock is named, or if the decision has a deadline before any of them starts. */
-  static Optional<String> firstClock(ReviewType type) {
-    return type.steps().stream()
-        .flatMap(step -> step.labels().clock().stream())
-        .findFirst()
-        .filter(clock -> ClockSelector.decisionsBeforeEveryClock(type).isEmpty());
   }
 
   private long span() {

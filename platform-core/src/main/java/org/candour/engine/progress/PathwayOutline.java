@@ -12,15 +12,13 @@ import org.candour.domain.pathway.StepLabels.Stage;
  *
  * @param stages the steps of each stage, in order
  * @param clocks the steps of each clock, by its caption, in order
- * @param firstLimit the steps that {@link FirstLimit} measures
- * @param firstOnClock whether those are the steps of a named clock
+ * @param measured the steps that {@link FirstLimit} measures
  */
 record PathwayOutline(
     List<Step.Decision> mainDecisions,
     Map<Stage, List<Step>> stages,
     Map<String, List<Step>> clocks,
-    List<Step> firstLimit,
-    boolean firstOnClock) {
+    MeasuredSteps measured) {
 
   static PathwayOutline of(ReviewType type) {
     return type.derivedFromSteps(
@@ -30,7 +28,6 @@ record PathwayOutline(
                 ReviewOutcome.mainDecisions(type),
                 StageCalculator.stepsByStage(type),
                 ClockSelector.clocks(type),
-                FirstLimit.steps(type),
-                FirstLimit.firstClock(type).isPresent()));
+                MeasuredSteps.of(type)));
   }
 }

@@ -12,6 +12,7 @@ import org.candour.config.form.PolicyIdGenerator;
 import org.candour.config.form.SectionNames;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.criteria.StatutoryReview;
 
 /**
  * The options of a decision, on its step's form.
@@ -23,12 +24,33 @@ record OptionInputs(PolicyNode current, List<PolicyFormOption> steps, PolicyPath
   private static final String CLOSES = "closes";
   private static final String REOPENS = "reopens";
   private static final String COUNTS_AS = "counts as";
+  private static final String LEADS_TO = "leads to";
+
+  /** Separates what an option counts as from the review that it leads to, in one choice. */
+  private static final String SEPARATOR = "=";
+
   private static final List<PolicyFormOption> CATEGORIES =
       PolicyFormOption.listOf(
-          "", "None",
-          "statutory-review", "A statutory review",
-          "learning-review", "Another type of review",
-          "no-further-action", "No further action");
+          "",
+          "It does not decide whether to hold a review",
+          statutory(StatutoryReview.CHILD),
+          "A child safeguarding practice review",
+          statutory(StatutoryReview.ADULT),
+          "A safeguarding adults review",
+          statutory(StatutoryReview.DOMESTIC_ABUSE),
+          "A domestic abuse related death review",
+          statutory(StatutoryReview.OTHER),
+          "Another statutory review",
+          "learning-review",
+          "A review that is not statutory",
+          "other-action",
+          "Other action, but no review",
+          "no-further-action",
+          "No further action");
+
+  private static String statutory(StatutoryReview kind) {
+    return "statutory-review" + SEPARATOR + kind.keyword();
+  }
 
   void fill(FormValues values) {
     for (String id : current.keys()) {
@@ -38,7 +60,10 @@ record OptionInputs(PolicyNode current, List<PolicyFormOption> steps, PolicyPath
       values.put(row.field("effect"), effect(current.get(id)));
       values.put(
           row.field("category"),
-          categories.size() > 1 ? FormField.KEEP : String.join("", categories));
+          categories.size() > 1
+              ? FormField.KEEP
+              : String.join("", categories)
+                  + current.get(id).findText(LEADS_TO).map(SEPARATOR::concat).orElse(""));
     }
   }
 
@@ -68,7 +93,8 @@ record OptionInputs(PolicyNode current, List<PolicyFormOption> steps, PolicyPath
       List<FormField> inputs = new ArrayList<>();
       inputs.add(FormField.text(row.field("name"), "Name"));
       inputs.add(FormField.select(row.field("effect"), "What happens next?", effects));
-      inputs.add(FormField.select(row.field("category"), "Category in reports", CATEGORIES));
+      inputs.add(
+          FormField.select(row.field("category"), "What kind of outcome is this?", CATEGORIES));
       if (!row.isNew()) {
         inputs.add(FormField.check(row.field("remove"), "Remove"));
       }
@@ -105,6 +131,7 @@ record OptionInputs(PolicyNode current, List<PolicyFormOption> steps, PolicyPath
           applyEffect(entries, row, option);
           if (row.isNew()) {
             OptionRestriction.inherit(current, option);
+            requireKind(entries, row, option);
           }
           if (option.keys().size() == 1) {
             options.set(id, name);
@@ -118,6 +145,16 @@ record OptionInputs(PolicyNode current, List<PolicyFormOption> steps, PolicyPath
     }
   }
 
+  /** One option without a kind would take the whole decision out of the figures. */
+  private void requireKind(Entries entries, RowKey row, PolicyNode option) {
+    if (current.hasKeys()
+        && !option.has(COUNTS_AS)
+        && current.children().stream().allMatch(other -> other.has(COUNTS_AS))) {
+      entries.reject(
+          row.field("category"), "Select the kind of outcome, so that the figures can count it");
+    }
+  }
+
   private static void applyEffect(Entries entries, RowKey row, PolicyNode option) {
     if (entries.changed(row.field("effect"))) {
       String effect = entries.text(row.field("effect"));
@@ -127,7 +164,8 @@ record OptionInputs(PolicyNode current, List<PolicyFormOption> steps, PolicyPath
           effect.startsWith(REOPENS) ? List.of(effect.substring(REOPENS.length() + 1)) : List.of());
     }
     if (entries.changed(row.field("category"))) {
-      option.set(COUNTS_AS, entries.text(row.field("category")));
+      String[] kind = entries.text(row.field("category")).split(SEPARATOR, 2);
+      option.set(COUNTS_AS, kind[0]).set(LEADS_TO, kind.length > 1 ? kind[1] : "");
     }
   }
 }

@@ -9,6 +9,7 @@ import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.rule.Sentence;
 
 /** Adds or changes a step: its name, owner, place in the pathway, deadline and options. */
@@ -340,6 +341,7 @@ public final class PathwayStepForm extends BuilderForm {
       Entries entries, PolicyDocument document, PolicyNode added, String wording) {
     PolicyNode question =
         added.open("asks").open("reasons").set("name", wording).set("takes", "text");
+    question.set("means", Meaning.REASONS.keyword());
     QuestionsForm.require(policy, entries, document, question, wording);
     return question;
   }

@@ -35,7 +35,7 @@ final class QuestionsForm extends BuilderForm {
 
   private static final List<PolicyFormOption> MEANINGS =
       Meaning.declarable().stream()
-          .filter(meaning -> !meaning.needsFact())
+          .filter(meaning -> !meaning.needsFact() && !meaning.needsList())
           .map(
               meaning ->
                   new PolicyFormOption(
@@ -176,7 +176,7 @@ final class QuestionsForm extends BuilderForm {
         inputs.add(
             FormField.select(row.field("means"), "What kind of information is this?", MEANINGS)
                 .withHint(
-                    "Select one if it can identify anyone, such as a relative or an informant. It is then looked for before anything is published."));
+                    "Needed for text, a name or a date. Anything that can identify someone, such as a relative or an informant, is looked for before anything is published."));
         inputs.add(FormField.text(row.field("hint"), "Hint (optional)"));
         inputs.add(
             FormField.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
@@ -337,8 +337,15 @@ final class QuestionsForm extends BuilderForm {
       question.set("means", entries.text(row.field("means")));
     }
     FieldKind kind = KeywordSet.STANDALONE_KINDS.meanings().getOrDefault(type, FieldKind.CHOICE);
+    if (!question.has("means") && (row.isNew() || entries.changed(row.field("means")))) {
+      if (kind.mayIdentify()) {
+        entries.reject(row.field("means"), "Select the kind of information, or “Something else”");
+      } else {
+        question.set("means", Meaning.OTHER.keyword());
+      }
+    }
     if (Meaning.withKeyword(question.text("means"))
-        .filter(meaning -> !kind.is(meaning.shape()))
+        .filter(meaning -> !question.has(GROUP) && !kind.is(meaning.shape()))
         .isPresent()) {
       entries.reject(
           row.field("means"), "Select a kind of information that suits the type of answer");

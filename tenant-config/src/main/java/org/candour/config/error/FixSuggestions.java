@@ -73,6 +73,7 @@ final class FixSuggestions {
       case NEVER_ASKED -> "Ask for it in the referral or in a step.";
       case WRONG_MEANING -> "Choose another kind of information, or another type of answer.";
       case MEANING_TWICE -> "Choose another kind of information for one of them, or ask only one.";
+      case NO_KIND_OF_REVIEW -> "Say so with “leads to”.";
       case NO_MEANING -> "Say so with “means”.";
       case NEVER_TABLED -> "Choose a month in which the group meets.";
       case MISSING -> "Add “" + a + "”.";

@@ -131,6 +131,7 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     DROPPED_WHEN_CLOSED(Category.WARNING),
     NEVER_ASKED(Category.WARNING),
     NEVER_TABLED(Category.WARNING),
+    NO_KIND_OF_REVIEW(Category.WARNING),
     NO_MEANING(Category.WARNING),
     ONLY_TEXT(Category.WARNING),
     AND_MORE(Category.MEANING);

@@ -100,7 +100,11 @@ final class FrameworkErrorMessages {
       case NO_MEANING ->
           "The policy does not say what kind of information “"
               + a
-              + "” asks for. Until it does, agencies are not shown the answer, and it is looked for before anything is published.";
+              + "” asks for. Until it does, the answer is not given to agencies as the subject’s, and it is looked for before anything is published.";
+      case NO_KIND_OF_REVIEW ->
+          "The policy does not say which statutory review “"
+              + a
+              + "” leads to, so it is not compared with other partnerships’ reviews of that kind.";
       case NEVER_TABLED ->
           "“" + a + "” is only on the agenda in " + b + ", but “" + c + "” meets in other months.";
       case NOBODY_OWNS -> "No one can be responsible for this: " + a + ".";

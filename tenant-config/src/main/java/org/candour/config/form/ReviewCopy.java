@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.tree.PolicyNode;
+import org.candour.domain.criteria.Meaning;
 
 /** Creates a review type from blank, or by copying an existing one. */
 public final class ReviewCopy {
@@ -63,7 +64,16 @@ public final class ReviewCopy {
     }
     referral.put(
         "asks",
-        Map.of("what-happened", new TreeMap<>(Map.of("name", "What happened?", "takes", "text"))));
+        Map.of(
+            "what-happened",
+            new TreeMap<>(
+                Map.of(
+                    "name",
+                    "What happened?",
+                    "takes",
+                    "text",
+                    "means",
+                    Meaning.ACCOUNT.keyword()))));
     PolicyNode review = PolicyNode.empty();
     review.put("name", name);
     review.put("concept", category);

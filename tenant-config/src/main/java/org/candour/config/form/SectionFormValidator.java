@@ -60,7 +60,7 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
                     errors.add(new PolicyFieldError(field.name(), "Select one: " + field.label()));
                   }
                 });
-      } else if (field.required()
+      } else if ((field.required() || isMeaningOfNewFact(field))
           && !field.kind().isOnSeparatePage()
           && FieldValueMapper.read(field, sent, PolicyNode.MISSING).isEmpty()) {
         errors.add(new PolicyFieldError(field.name(), "Answer this question: " + field.label()));
@@ -72,6 +72,11 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
         errors.add(new PolicyFieldError(field.name(), FieldValidator.CHOOSE));
       }
     }
+  }
+
+  /** The language lets it be left out, but then the wording would decide who sees the answer. */
+  private boolean isMeaningOfNewFact(FormField field) {
+    return form.adding() && field.key().equals("means") && form.at().isWithin("facts");
   }
 
   private Optional<String> textProblem(FormField field) {

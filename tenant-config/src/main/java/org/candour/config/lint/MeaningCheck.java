@@ -14,7 +14,9 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.PolicyMeanings;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /** Reports a meaning that a question cannot have, and a question that needs one. */
 final class MeaningCheck implements SemanticChecks.Check {
@@ -42,7 +44,7 @@ final class MeaningCheck implements SemanticChecks.Check {
         framework.facts().values().stream()
             .map(fact -> new Placed("facts." + fact.id(), fact, true))
             .toList();
-    List<Field> ambiguous = framework.ambiguousQuestions();
+    List<Field> ambiguous = new PolicyMeanings(framework).ambiguousQuestions();
     return Stream.of(
             facts.stream().flatMap(MeaningCheck::misfits),
             referralQuestions(framework, framework.reviews().values())
@@ -52,11 +54,45 @@ final class MeaningCheck implements SemanticChecks.Check {
                 (review, step) ->
                     asked(framework, StepTraversal.path(review, step), step.questions())
                         .flatMap(MeaningCheck::misfits)),
-            framework.reviews().values().stream().flatMap(type -> repeats(type, facts)).distinct(),
+            framework.reviews().values().stream()
+                // An audit may take the name of either a child or an adult.
+                .filter(type -> !type.isAssurance())
+                .flatMap(type -> repeats(type, facts))
+                .distinct(),
             Stream.concat(facts.stream(), referralQuestions(framework, framework.caseTypes()))
                 .filter(placed -> ambiguous.contains(placed.field))
-                .map(placed -> placed.violation(Kind.NO_MEANING)))
+                .flatMap(MeaningCheck::unclear)
+                .map(placed -> placed.violation(Kind.NO_MEANING)),
+            facts.stream().flatMap(MeaningCheck::unknownYesOptions),
+            StepTraversal.each(framework, MeaningCheck::unclearOutcomes))
         .flatMap(found -> found);
+  }
+
+  /** A list is unclear only in its parts. */
+  private static Stream<Placed> unclear(Placed question) {
+    List<Field> parts = question.field.ambiguousParts();
+    return parts.isEmpty()
+        ? Stream.of(question)
+        : question.withParts().filter(placed -> parts.contains(placed.field));
+  }
+
+  private static Stream<Violation> unclearOutcomes(ReviewType type, Step step) {
+    return PolicyMeanings.ambiguousOutcomes(type, step).stream()
+        .map(
+            option ->
+                new Violation(
+                    List.of(StepTraversal.path(type, step) + ".options." + option.id()),
+                    Kind.NO_KIND_OF_REVIEW,
+                    List.of(option.label())));
+  }
+
+  private static Stream<Violation> unknownYesOptions(Placed fact) {
+    return fact.field.factRules().yesIf().stream()
+        .filter(id -> fact.field.options().stream().noneMatch(option -> option.id().equals(id)))
+        .map(
+            id ->
+                new Violation(
+                    List.of(fact.path + ".yes if"), Kind.DANGLING, List.of("answer", id)));
   }
 
   private static Stream<Placed> referralQuestions(
@@ -95,7 +131,9 @@ final class MeaningCheck implements SemanticChecks.Check {
     if (meaning.needsFact() && !placed.isFact) {
       return Optional.of("a case detail rather than a question on one form");
     }
-    if (placed.field.kind().is(meaning.shape())) {
+    if (placed.field.kind().is(meaning.shape())
+        || (meaning.shape() == Meaning.Shape.YES_OR_NO
+            && !placed.field.factRules().yesIf().isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -103,7 +141,8 @@ final class MeaningCheck implements SemanticChecks.Check {
           case TEXT -> "text as its answer";
           case TEXT_OR_CHOICE -> "text or a list of answers";
           case DATE -> "a date as its answer";
-          case YES_OR_NO, ANY -> "yes or no as its answer";
+          case LIST -> "a list of entries as its answer";
+          case YES_OR_NO, ANY -> "yes or no as its answer, or answers that count as yes";
         });
   }
 

@@ -62,6 +62,12 @@ final class ReportCheck implements SemanticChecks.Check {
             answers::contains,
             path + "their reference",
             question));
+    found.addAll(
+        unknown(
+            report.keyEventsIn().stream().toList(),
+            id -> report.section(id).isPresent(),
+            path + "key events in",
+            "section of the report called"));
     for (ReportTemplate.Section section : report.sections()) {
       found.addAll(
           unknown(

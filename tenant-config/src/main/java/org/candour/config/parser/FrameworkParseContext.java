@@ -110,7 +110,9 @@ public final class FrameworkParseContext {
             .field(section.id(), section)
             .with(
                 new FactRules(
-                    section.flag("stays yes", false), section.flag("newly required", false)));
+                    section.flag("stays yes", false),
+                    section.flag("newly required", false),
+                    section.texts("yes if").stream().map(YamlNode.Text::text).toList()));
     if (field.factRules().staysYes() && field.kind() != FieldKind.YES_NO) {
       section.reportError(Kind.NOT_TOGETHER, "stays yes", "an answer that is not yes or no");
     }

@@ -13,6 +13,7 @@ import org.candour.domain.body.ChairTerm;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.criteria.StatutoryReview;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Prefill;
 import org.candour.domain.form.Replacement;
@@ -102,6 +103,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
   static final KeywordSet<Integer> TIMES =
       new KeywordSet<>(1).and("once", 1).and("twice", 2).and("three times", 3);
 
+  static final KeywordSet<StatutoryReview> STATUTORY_REVIEWS = statutoryReviews();
   public static final KeywordSet<RemoteAttendanceRule> REMOTE =
       new KeywordSet<>(RemoteAttendanceRule.COUNTS)
           .and("counts", RemoteAttendanceRule.COUNTS)
@@ -213,6 +215,14 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     KeywordSet<Optional<Meaning>> all = new KeywordSet<>(Optional.empty());
     for (Meaning meaning : Meaning.declarable()) {
       all = all.and(meaning.keyword(), Optional.of(meaning));
+    }
+    return all;
+  }
+
+  private static KeywordSet<StatutoryReview> statutoryReviews() {
+    KeywordSet<StatutoryReview> all = new KeywordSet<>(StatutoryReview.OTHER);
+    for (StatutoryReview kind : StatutoryReview.values()) {
+      all = all.and(kind.keyword(), kind);
     }
     return all;
   }

@@ -26,6 +26,7 @@ record ReportParser(FrameworkParseContext context) {
         requiredIds(section, "decided at"),
         requiredIds(section, "sent at"),
         section.optionalText("signed off by").map(owners::owner),
+        section.optionalText("key events in").map(YamlNode.Text::text),
         List.copyOf(section.subsections("sections", this::section).values()));
   }
 

@@ -58,7 +58,8 @@ public final class ReviewParser {
         section.optionalText("otherwise").map(YamlNode.Text::text),
         step.mails(),
         section.subsection("report", new ReportParser(context)::report),
-        matter);
+        matter,
+        section.texts("measured by").stream().map(steps::check).toList());
   }
 
   private Prohibition prohibition(YamlSection section, StepSymbolTable steps) {

@@ -319,6 +319,11 @@ final class StepParser {
                 new CriterionParser(context).parseOptional(s, "when"),
                 context.rules().optionalRule(s),
                 s.texts("counts as").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
+                s.optionalText("leads to")
+                    .map(
+                        text ->
+                            KeywordSet.STATUTORY_REVIEWS.of(
+                                Optional.of(text), context.frameworkErrors())),
                 sequel(s)));
   }
 

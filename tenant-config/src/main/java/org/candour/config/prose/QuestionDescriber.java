@@ -158,6 +158,13 @@ record QuestionDescriber(
         + answerType(field)
         + field.none().map(none -> ", or “" + none + "”").orElse("")
         + field.means().map(meaning -> "; " + meaning.keyword()).orElse("")
+        + (field.factRules().yesIf().isEmpty()
+            ? ""
+            : "; yes if "
+                + Sentence.or(
+                    field.factRules().yesIf().stream()
+                        .map(id -> "“" + field.labelOf(id) + "”")
+                        .toList()))
         + (field.allowsFuture() ? "; the date can be in the future" : "")
         + (field.factRules().staysYes() ? "; only a correction can undo a yes" : "")
         + ")";

@@ -65,6 +65,15 @@ record ReportChapterBuilder(
                     .map(Owner::displayText)
                     .orElse("the chair of the meeting that decided")
                 + ".");
+    report
+        .keyEventsIn()
+        .flatMap(report::section)
+        .ifPresent(
+            section ->
+                clauses
+                    .forKey("key events in")
+                    .addStatement(
+                        rule, "Key events", "They are listed under “" + section.name() + "”."));
     clauses
         .forKey("sections")
         .addStatement(

@@ -9,6 +9,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -65,6 +66,21 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
             rule,
             "Category",
             "For comparison with other partnerships, this counts as: " + type.concept() + ".");
+    if (!type.measuredBy().isEmpty()) {
+      List<String> steps =
+          type.measuredBy().stream()
+              .flatMap(id -> type.step(id).stream())
+              .map(step -> FrameworkDisplayNames.quoted(step.name()))
+              .toList();
+      clauses
+          .forKey("measured by")
+          .addStatement(
+              rule,
+              "Timeliness",
+              "The figures count it as on time or late by the deadline for "
+                  + Sentence.and(steps)
+                  + ".");
+    }
     type.until()
         .ifPresent(
             day ->

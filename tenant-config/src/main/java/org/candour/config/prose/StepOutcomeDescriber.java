@@ -211,6 +211,7 @@ record StepOutcomeDescriber(
             ", ", choice.concepts().stream().sorted().map(c -> c.replace('-', ' ')).toList());
     return FrameworkDisplayNames.quoted(choice.label())
         + (concepts.isEmpty() ? "" : " (counts as: " + concepts + ")")
+        + choice.leadsTo().map(kind -> " (leads to: " + kind.keyword() + ")").orElse("")
         + sequel(choice.effect());
   }
 

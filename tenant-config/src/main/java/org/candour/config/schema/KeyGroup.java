@@ -36,6 +36,7 @@ public enum KeyGroup {
   RELAXING,
   CUMULATIVE_LISTS,
   EXAMPLE_MEETING,
+  UNRELEASED,
   EXAMPLE_TEXT;
 
   /** Returns the keys, in the schema's order. */

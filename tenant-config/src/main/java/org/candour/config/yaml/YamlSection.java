@@ -224,4 +224,20 @@ public final class YamlSection {
     }
     return text.text().equals("yes");
   }
+
+  /** Whether this section, or any within it, has one of these keys. */
+  public boolean hasAnywhere(List<String> sought) {
+    return hasAnywhere(keys, sought);
+  }
+
+  private static boolean hasAnywhere(YamlNode node, List<String> sought) {
+    if (node instanceof YamlNode.Keys mapping) {
+      return mapping.entries().entrySet().stream()
+          .anyMatch(
+              entry ->
+                  sought.contains(entry.getKey()) || hasAnywhere(entry.getValue().value(), sought));
+    }
+    return node instanceof YamlNode.Items list
+        && list.items().stream().anyMatch(item -> hasAnywhere(item, sought));
+  }
 }

@@ -9,6 +9,7 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A decision's deadline")
@@ -35,5 +36,21 @@ class DecisionDeadlineTest {
     driver.on("2026-03-20").by("director").does(driver.decides("decide", "review", Map.of()));
 
     assertThat(FirstLimit.of(driver.review()).flatMap(FirstLimit::onTime)).contains(false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 2026-03-12", "'measured by: shown', 2026-04-02"})
+  void gives_way_to_the_deadline_that_the_review_names_and_never_to_a_caption(
+      String declared, LocalDate due) {
+    String policy =
+        ListsCase.FRAMEWORK
+            .replace("decide: {", DEADLINE)
+            .replace("shown: {", "shown: { within: 1 month, of: referral, clock: Report due,")
+            .replaceFirst("(?m)^( +)concept:", "$1" + declared + "\n$0");
+    CaseDriver driver =
+        CaseDriver.of(ListsCase.read(policy).framework().orElseThrow()).post("manager", "director");
+    driver.by("manager").refers("appraisal", "council", Map.of(), Map.of());
+
+    assertThat(FirstLimit.of(driver.review()).map(FirstLimit::due)).contains(due);
   }
 }

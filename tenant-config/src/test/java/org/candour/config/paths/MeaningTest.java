@@ -27,17 +27,22 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.framework.PolicyMeanings;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.Family;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 @DisplayName("What an answer means")
 class MeaningTest {
   private static final String POLICY =
@@ -281,11 +286,62 @@ class MeaningTest {
   }
 
   @Test
-  void is_clear_in_every_bundled_framework() {
-    assertThat(BundledFrameworks.all().values())
-        .isNotEmpty()
-        .allSatisfy(
-            framework ->
-                assertThat(framework.ambiguousQuestions()).extracting(Field::id).isEmpty());
+  void if_undeclared_is_looked_for_in_a_narrative_only_if_that_is_written_like_a_name() {
+    List<Fact> facts =
+        List.of(
+            new Fact("enwau-blaenorol", "text", Meaning.NAME, text("Rhys ap Siôn; Rhys Vane")),
+            new Fact("hanes", "text", Meaning.OTHER, text("Roedd e yn yr ysbyty.")));
+
+    assertThat(sought(asked(facts, Fact::undeclared).caseFile()).names())
+        .containsExactly("Rhys ap Siôn", "Rhys Vane");
+  }
+
+  @Test
+  void if_undeclared_in_a_list_is_looked_for_and_queried() {
+    List<Fact> facts =
+        List.of(
+            new Fact(
+                "teulu",
+                "",
+                Meaning.FAMILY,
+                new Value.Rows(List.of(Map.of("enw", text("Una Vane"))))));
+    Function<Fact, String> written =
+        fact -> "teulu: { name: Teulu, repeats: { enw: { name: Enw, takes: short text } } }";
+
+    assertThat(sought(asked(facts, written).caseFile()).names()).containsExactly("Una Vane");
+    assertThat(ListsCase.read(policy(facts, written)).warnings())
+        .extracting(warning -> warning.location().path())
+        .containsExactly("facts.teulu.repeats.enw");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"marw", "niwed"})
+  void can_be_a_death_for_some_of_a_list_of_answers(String answer) {
+    Fact kind = new Fact("math", "", Meaning.SUBJECT_DIED, new Value.Choice(answer));
+    String coded =
+        "math: { name: Math, one of: { niwed: Niwed, marw: Marw }, means: whether the subject died, yes if: marw }";
+    CaseDriver driver =
+        asked(List.of(FACTS.get(6), kind), fact -> fact.equals(kind) ? coded : fact.declared());
+
+    assertThat(new Incident(driver.facts()).wasDeath()).isEqualTo(answer.equals("marw"));
+    assertThat(sought(driver.caseFile()).deaths()).hasSize(answer.equals("marw") ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.config.Sample#partnerships")
+  void in_each_earlier_bundled_version_is_clear_and_is_what_the_newest_declares(
+      PartnershipId partnership) {
+    Framework newest = BundledFrameworks.framework(partnership);
+    assertThat(newest.facts().values()).isNotEmpty().allMatch(fact -> fact.means().isPresent());
+    for (int version = 1; version <= newest.version(); version++) {
+      Framework earlier = BundledFrameworks.framework(partnership, version);
+
+      assertThat(new PolicyMeanings(earlier).ambiguousQuestions()).extracting(Field::id).isEmpty();
+      assertThat(new PolicyMeanings(earlier).countAmbiguous()).isZero();
+      assertThat(earlier.facts().values())
+          .filteredOn(fact -> newest.meanings().of(fact.id()).isSingle())
+          .isNotEmpty()
+          .allMatch(fact -> fact.meaning() == newest.meanings().of(fact.id()));
+    }
   }
 }

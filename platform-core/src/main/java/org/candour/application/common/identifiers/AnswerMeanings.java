@@ -12,8 +12,10 @@ import org.candour.domain.criteria.GuessedMeanings;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.PolicyMeanings;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
@@ -29,7 +31,7 @@ public final class AnswerMeanings {
   public static final AnswerMeanings BUILT_IN = new AnswerMeanings(List.of());
 
   private final Map<String, List<Field>> questions = new HashMap<>();
-  private final Set<Field> ambiguous = new HashSet<>();
+  private final Set<Field> atReferral = new HashSet<>();
 
   /** One answer, or one cell of a repeating question's answer. */
   record Answer(Meaning meaning, Value value) {}
@@ -40,7 +42,7 @@ public final class AnswerMeanings {
       questions.putAll(
           Stream.concat(version.facts().values().stream(), version.questions().stream())
               .collect(Collectors.groupingBy(Field::id)));
-      ambiguous.addAll(version.ambiguousQuestions());
+      new PolicyMeanings(version).askedAtReferral().forEach(atReferral::add);
     }
   }
 
@@ -64,9 +66,14 @@ public final class AnswerMeanings {
 
   private Stream<Answer> of(Field question, Value value) {
     if (!(value instanceof Value.Rows group)) {
-      boolean mayBeName = question.meaning() == Meaning.UNKNOWN && ambiguous.contains(question);
-      return Stream.of(new Answer(mayBeName ? Meaning.NAME : question.meaning(), value));
+      Value answer = question.yesAnswers().contains(value) ? new Value.YesNo(true) : value;
+      return Stream.of(
+          new Answer(mayBeName(question, value) ? Meaning.NAME : question.meaning(), answer));
     }
+    List<Field> unclear =
+        question.kind() == FieldKind.GROUP && atReferral.contains(question)
+            ? question.ambiguousParts()
+            : List.of();
     boolean harmless = GuessedMeanings.isHarmless(question.id());
     return cells(
         group,
@@ -75,9 +82,19 @@ public final class AnswerMeanings {
                 .map(GroupSubfield::field)
                 .filter(
                     field -> field.id().equals(part) && (field.means().isPresent() || !harmless))
-                .map(Field::meaning)
+                .map(field -> unclear.contains(field) ? Meaning.NAME : field.meaning())
                 .findFirst()
                 .orElse(Meaning.UNKNOWN));
+  }
+
+  /** A narrative is usually not a name, so it counts only if it is written like one. */
+  private boolean mayBeName(Field question, Value value) {
+    return question.meaning() == Meaning.UNKNOWN
+        && atReferral.contains(question)
+        && (question.isAmbiguous()
+            || (question.kind() == FieldKind.NARRATIVE
+                && value instanceof Value.Text text
+                && GuessedMeanings.looksLikeNames(text.text())));
   }
 
   private static Stream<Answer> byId(String id, Value value) {

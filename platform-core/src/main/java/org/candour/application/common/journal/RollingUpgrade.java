@@ -44,7 +44,7 @@ public final class RollingUpgrade {
 
   /** Refuses a policy while a node that cannot parse it is serving. */
   public static void requireReadable(Framework policy, Store.Tx tx) {
-    boolean isNew = policy.declaresMeanings();
+    boolean isNew = policy.edition().usesNewLanguage();
     if (isNew) {
       requireStopped(PREVIOUS_READINESS_LEASE, tx);
     }

@@ -14,6 +14,8 @@ import org.candour.application.cases.family.SubjectAnswers;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.common.identifiers.AnswerMeanings;
+import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseMeetingRow;
 import org.candour.application.common.store.MeetingRow;
@@ -60,7 +62,14 @@ record RecordLoader(RequestContext request) {
   /** A case with the user's own notes, and its items in the minutes of these meetings. */
   HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
     List<RecordSection> sections = new ArrayList<>();
-    List<String> names = new ArrayList<>();
+    List<String> names =
+        new ArrayList<>(
+            CaseIdentifiers.of(
+                    view.reference(),
+                    view.history(),
+                    Map.of(),
+                    new AnswerMeanings(view.frameworks().versions()))
+                .names());
     CaseEntryFormatter formatter = view.formatter();
     Map<JournalEntry, String> titles = new LinkedHashMap<>();
     for (JournalEntry entry : view.history()) {

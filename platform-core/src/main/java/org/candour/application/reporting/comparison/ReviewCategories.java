@@ -2,10 +2,9 @@ package org.candour.application.reporting.comparison;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import org.candour.application.reporting.summary.PastReviewSummariser;
+import org.candour.domain.criteria.StatutoryReview;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
@@ -17,21 +16,12 @@ import org.candour.domain.pathway.ReviewType;
  */
 public final class ReviewCategories {
 
-  /** What the name of a statutory outcome contains, for each category that it can add. */
-  private static final Map<String, String> KEYWORDS =
-      Map.of("adult review", "adult", "domestic abuse death review", "domestic");
-
   private ReviewCategories() {}
 
   public static Set<String> of(ReviewType type) {
     Set<String> categories = new HashSet<>(Set.of(type.concept()));
     for (DecisionOption outcome : PastReviewSummariser.outcomes(type)) {
-      if (outcome.concepts().contains("statutory-review")) {
-        String name = outcome.label().toLowerCase(Locale.UK);
-        KEYWORDS.keySet().stream()
-            .filter(category -> name.contains(KEYWORDS.get(category)))
-            .forEach(categories::add);
-      }
+      outcome.statutoryReview().flatMap(StatutoryReview::concept).ifPresent(categories::add);
     }
     return categories;
   }

@@ -16,6 +16,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.RecommendationSummary;
+import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
 /** Builds a section's lists of reviews. They give months, not days, and no case references. */
@@ -228,13 +229,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
   static String kind(ReviewSummary review) {
     return review
         .decision()
-        .filter(
-            made ->
-                made.concepts().stream()
-                    .anyMatch(
-                        concept ->
-                            concept.endsWith("statutory-review")
-                                || concept.equals("learning-review")))
+        .filter(made -> made.concepts().stream().anyMatch(ReviewConcepts.FULL_OUTCOMES::contains))
         .map(ReviewSummary.Decision::label)
         .orElse(review.typeName());
   }

@@ -19,6 +19,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewConcepts;
 
 /** Builds a section's counts of the partnership's work, none of which is ever withheld. */
 record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
@@ -88,7 +89,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     Predicate<CountedRow> statutory =
         row ->
             row.review().decision().orElseThrow().concepts().stream()
-                .anyMatch(concept -> concept.endsWith("statutory-review"));
+                .anyMatch(ReviewConcepts.STATUTORY_OUTCOMES::contains);
     decided.stream()
         .sorted(
             Comparator.comparing((CountedRow row) -> !statutory.test(row)).thenComparing(outcome))

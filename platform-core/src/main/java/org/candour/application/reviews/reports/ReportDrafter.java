@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
@@ -35,8 +37,7 @@ import org.candour.engine.reports.ReviewAnswer;
 record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout layout) {
 
   private static final String NOT_RECORDED = "Not recorded";
-  private static final String ACCOUNT_SECTION = "what-happened";
-  private static final String PROCEEDINGS = "parallel-proceedings";
+
   private static final String REFERRAL_RECEIVED = "Referral received";
 
   /** Returns the tables that come before the section's text. */
@@ -121,19 +122,13 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
   /** Returns the tables that come after the section's text. */
   List<Passage.Table> trailingTables(ReportTemplate.Section section, List<ActionStatus> actions) {
     List<Passage.Table> tables = new ArrayList<>();
-    if (layout == ReportLayout.NARRATIVE && listsKeyEvents(section)) {
+    if (layout == ReportLayout.NARRATIVE && template.listsKeyEvents(section)) {
       tables.add(keyEvents());
     }
     if (section.shows().contains(ReportTemplate.Listing.ACTIONS)) {
       tables.add(actions(actions));
     }
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
-  }
-
-  private boolean listsKeyEvents(ReportTemplate.Section section) {
-    return template.section(ACCOUNT_SECTION).isPresent()
-        ? section.id().equals(ACCOUNT_SECTION)
-        : section.shows().contains(ReportTemplate.Listing.AGENCIES);
   }
 
   private Passage.Table keyEvents() {
@@ -198,10 +193,17 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
                   rows.add(
                       List.of("Date of the meeting", LondonTime.format(entry.happened().day()))));
     }
-    if (layout == ReportLayout.NARRATIVE && !template.draftsFrom(PROCEEDINGS)) {
-      record
-          .answers()
-          .to(PROCEEDINGS, template)
+    if (layout == ReportLayout.NARRATIVE) {
+      Stream.concat(
+              record.view().framework().facts().values().stream(),
+              record.review().type().questions())
+          .filter(
+              field ->
+                  field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
+          .map(Field::id)
+          .distinct()
+          .filter(id -> !template.draftsFrom(id))
+          .flatMap(id -> record.answers().to(id, template))
           .forEach(answer -> rows.add(List.of("Parallel proceedings", answer.text())));
     }
     return rows;

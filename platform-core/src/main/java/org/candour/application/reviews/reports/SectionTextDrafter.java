@@ -1,13 +1,14 @@
 package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.ReportText;
-import org.candour.domain.form.Field;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReportTemplate;
@@ -17,9 +18,6 @@ import org.candour.engine.reports.ReviewAnswer;
 
 /** Drafts the text of a report's sections from the narrative answers in the record. */
 record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLayout layout) {
-
-  private static final String INVOLVEMENT = "involvement";
-  private static final String REASONS = "reasons";
 
   String text(ReportTemplate.Section section) {
     List<ReviewAnswer> answers =
@@ -82,7 +80,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
   private String subheading(
       ReviewAnswer answer, ReportTemplate.Section section, List<ReviewAnswer> all) {
     String question = answer.field().label();
-    if (answer.field().id().equals(REASONS)
+    if (answer.field().meaning() == Meaning.REASONS
         && section.shows().contains(ReportTemplate.Listing.DECISION)) {
       return "Reasons:";
     }
@@ -103,19 +101,18 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
         : ReportText.subheading(question);
   }
 
-  /** Returns each return's answer to the question {@code involvement}, or else to its first. */
+  /** Returns each return's account of its involvement, or else its first narrative. */
   private List<ReviewAnswer> involvement() {
     ReviewType type = record.review().type();
-    List<String> questions =
-        type.steps().stream()
-            .filter(step -> type.asksForReturn(step) && template.drawsOn(type, step.id()))
-            .flatMap(step -> step.questions().stream())
-            .map(PathwayQuestion::field)
-            .filter(field -> field.kind() == FieldKind.NARRATIVE)
-            .map(Field::id)
-            .toList();
-    String id =
-        questions.isEmpty() || questions.contains(INVOLVEMENT) ? INVOLVEMENT : questions.get(0);
-    return record.answers().to(id, template).filter(ReviewAnswer::fromAgency).toList();
+    return type.steps().stream()
+        .filter(step -> type.asksForReturn(step) && template.drawsOn(type, step.id()))
+        .flatMap(step -> step.questions().stream())
+        .map(PathwayQuestion::field)
+        .filter(field -> field.kind() == FieldKind.NARRATIVE)
+        .min(Comparator.comparing(field -> field.meaning() != Meaning.INVOLVEMENT))
+        .stream()
+        .flatMap(field -> record.answers().to(field.id(), template))
+        .filter(ReviewAnswer::fromAgency)
+        .toList();
   }
 }

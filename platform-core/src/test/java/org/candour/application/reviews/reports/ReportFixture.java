@@ -52,6 +52,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             List.of("what-next"),
             List.of("notice"),
             Optional.empty(),
+            Optional.empty(),
             List.of(
                 section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
                 section("family", List.of(ReportTemplate.Listing.FAMILY), List.of()),
@@ -78,7 +79,8 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             plain.otherwise(),
             plain.mails(),
             Optional.of(report),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   private static ReportTemplate.Section section(

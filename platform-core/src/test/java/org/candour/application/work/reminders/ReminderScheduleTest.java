@@ -79,7 +79,8 @@ class ReminderScheduleTest {
             rapid.otherwise(),
             own,
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
     return new Framework(
         framework.edition(),
         framework.dayCounting(),

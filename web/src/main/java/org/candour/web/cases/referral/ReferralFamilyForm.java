@@ -6,11 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.domain.criteria.GuessedMeanings;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -35,20 +36,26 @@ import org.candour.web.common.form.Question;
 record ReferralFamilyForm(Framework framework, FormData submitted) {
   static final int SLOTS = 25;
   private static final String SUBJECT = "subject-";
-  private static final String FAMILY_QUESTION = "family";
+
+  /** The details that the form asks about each relative, by what they mean. */
+  private static final Map<Meaning, String> DETAILS =
+      Map.of(
+          Meaning.NAME,
+          FamilyFields.NAME,
+          Meaning.RELATIONSHIP,
+          FamilyFields.RELATIONSHIP,
+          Meaning.BIRTH,
+          FamilyFields.BORN,
+          Meaning.LIVING,
+          FamilyFields.STATUS,
+          Meaning.IN_HOUSEHOLD,
+          FamilyFields.HOUSEHOLD,
+          Meaning.ADDRESS,
+          FamilyFields.ADDRESS);
 
   private static final List<Field> RELATIVE_FIELDS =
       FamilyFields.ofRelative(List.of()).stream()
-          .filter(
-              field ->
-                  Set.of(
-                          FamilyFields.NAME,
-                          FamilyFields.RELATIONSHIP,
-                          FamilyFields.BORN,
-                          FamilyFields.STATUS,
-                          FamilyFields.HOUSEHOLD,
-                          FamilyFields.ADDRESS)
-                      .contains(field.id()))
+          .filter(field -> DETAILS.containsValue(field.id()))
           .toList();
 
   static String prefix(int number) {
@@ -82,14 +89,14 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
    * Whether a framework's question asks for a list of relatives with details that this form has.
    */
   static boolean canAnswer(Field question) {
-    return question.id().equals(FAMILY_QUESTION)
-        && question.kind() == FieldKind.GROUP
+    return question.meaning() == Meaning.FAMILY
         && question.parts().stream().allMatch(part -> source(part.field()).isPresent());
   }
 
   private static Optional<Field> source(Field part) {
+    Meaning meaning = part.means().orElseGet(() -> GuessedMeanings.ofFamilyPart(part.id()));
     return RELATIVE_FIELDS.stream()
-        .filter(field -> field.id().equals(part.id()))
+        .filter(field -> field.id().equals(DETAILS.get(meaning)))
         .filter(
             field ->
                 part.kind() == FieldKind.TEXT
@@ -136,7 +143,8 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
       Field part = subfield.field();
       row.put(
           part.id(),
-          Optional.ofNullable(relative.get(part.id()))
+          source(part)
+              .map(detail -> relative.get(detail.id()))
               .map(
                   value ->
                       part.kind() == FieldKind.TEXT

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.reviews.reports.RecordedAnswers;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DecisionOption;
@@ -19,7 +20,6 @@ import org.candour.web.reviews.documents.StepDocuments;
 /** The questions of a decision, as they are laid out and read on the meeting's page. */
 record DecisionQuestions(DecisionForm form) {
   private static final String SUGGESTED = "suggested-";
-  private static final String REASONS = "reasons";
 
   /** Returns those that are asked for an outcome. */
   List<PathwayQuestion> forOutcome(String option) {
@@ -100,7 +100,7 @@ record DecisionQuestions(DecisionForm form) {
         criteria.stream().map(toView).toList(),
         rest.stream()
             .filter(question -> !suggestions.containsKey(question.field().id()))
-            .sorted(Comparator.comparing(question -> !question.field().id().equals(REASONS)))
+            .sorted(Comparator.comparing(question -> question.field().meaning() != Meaning.REASONS))
             .map(question -> asked(question, toView.apply(question)))
             .toList(),
         rest.stream()

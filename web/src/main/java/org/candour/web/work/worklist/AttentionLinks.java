@@ -200,8 +200,9 @@ public class AttentionLinks {
         ? List.of()
         : List.of(
             Link.to(
-                "Confirm the kind of information for "
-                    + Plural.count(count, "question")
+                "Confirm the meaning of "
+                    + count
+                    + (count == 1 ? " question or outcome" : " questions or outcomes")
                     + " in your policy",
                 Urls.of("p", caller.user().partnership().value(), "policy", "draft", "checks")));
   }

@@ -1,0 +1,81 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Plays the same cases under a policy and under its {@link RewordedPolicy}, and compares the {@link
+ * Conclusions} after every act.
+ */
+@Tag("simulation")
+@Tag("sampled")
+@Tag("database")
+@DisplayName("A policy's ids, names, captions and order of independent steps")
+class WordingInvariantTest {
+  private static final long SEED = Long.getLong("candour.simulation.seed", 1);
+  private static final String POLICY =
+      System.getProperty("candour.simulation.policy", TestScope.WHOLE ? "" : "stockport");
+
+  @TestFactory
+  Stream<DynamicTest> change_no_verdict_date_task_reader_name_match_or_figure() {
+    return Policy.all().stream()
+        .filter(policy -> POLICY.isEmpty() || List.of(POLICY.split(",")).contains(policy.id()))
+        .map(
+            policy ->
+                DynamicTest.dynamicTest(policy.id() + ", seed " + SEED, () -> compare(policy)));
+  }
+
+  private static void compare(Policy policy) throws Exception {
+    ByteString original = policy.text();
+    RewordedPolicy reworded =
+        new RewordedPolicy(new String(original.array(), StandardCharsets.UTF_8));
+    List<List<String>> actual =
+        play(
+            ByteString.utf8(
+                reworded.text(
+                    InstallationFixture.TEXTS.framework(original), new Dice(new Random(SEED)))));
+    List<List<String>> expected = play(original);
+
+    assertThat(expected.toString()).contains("reads case [Zq");
+    for (int act = 0; act < Math.min(expected.size(), actual.size()); act++) {
+      List<String> restored = actual.get(act).stream().map(reworded::restore).toList();
+      assertThat(without(restored, expected.get(act)))
+          .as("%s, seed %d, act %d", policy.id(), SEED, act)
+          .isEqualTo(without(expected.get(act), restored));
+    }
+    assertThat(actual).hasSameSizeAs(expected);
+  }
+
+  private static List<String> without(List<String> lines, List<String> others) {
+    List<String> rest = new ArrayList<>(lines);
+    others.forEach(rest::remove);
+    return rest;
+  }
+
+  private static List<List<String>> play(ByteString text) throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      World world = World.open(installation, text, SEED).withUniqueWords();
+      Conclusions conclusions = new Conclusions(world, new Observations(world, installation));
+      Simulation simulation = new Simulation(world, conclusions);
+      for (ReviewType type : world.reviewTypes()) {
+        simulation.refer(type, TestScope.WHOLE ? Plot.Depth.DEEP : Plot.Depth.SHALLOW);
+        simulation.finish();
+      }
+      assertThat(simulation.faults()).map(Throwable::getCause).isEmpty();
+      return conclusions.moments();
+    }
+  }
+}
