@@ -85,7 +85,7 @@ record Answers(Dice dice, LocalDate today) {
     for (PathwayQuestion question : questions) {
       String id = question.field().id();
       if ((question.rule().isPresent()
-              || (dice.words().isPresent() && question.field().kind().is(Meaning.Shape.TEXT)))
+              || (dice.isThorough() && question.field().kind().is(Meaning.Shape.TEXT)))
           && !question.isDocument()
           && question.applies(option, facts.with(answers))
           && !question.isExcusedBy(answers)) {

@@ -33,9 +33,23 @@ record CaseState(String reference, CaseFile file, Assessment assessment, List<Ta
                   reference,
                   opened.caseFile(),
                   opened.assessment(),
-                  new CaseTasks(opened.caseFile(), opened.assessment()).all());
+                  new CaseTasks(opened.caseFile(), opened.assessment())
+                      .all().stream()
+                          .map(task -> world.dice().isThorough() ? unqueued(task) : task)
+                          .toList());
             })
         .orElseThrow();
+  }
+
+  private static Task unqueued(Task task) {
+    return new Task(
+        task.review(),
+        task.step(),
+        task.kind(),
+        task.owner(),
+        task.name(),
+        task.timing(),
+        Task.Rank.FIRST);
   }
 
   /** Returns the case with an assessment that no cache has held. */

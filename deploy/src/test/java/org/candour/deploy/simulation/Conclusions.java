@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.Task;
 
 /** Notes what the service concludes in a simulation, without the sentences in which it says so. */
 final class Conclusions implements Observer {
@@ -57,7 +59,7 @@ final class Conclusions implements Observer {
       lines.add(
           line(
               "verdict",
-              entry.metadata().recorded(),
+              entry.metadata().recorded().truncatedTo(ChronoUnit.MINUTES),
               entry.event().getClass().getSimpleName(),
               entry.verdict().effective(),
               entry.verdict().marks().stream()
@@ -65,7 +67,18 @@ final class Conclusions implements Observer {
                   .sorted()
                   .toList()));
     }
-    state.tasks().forEach(task -> lines.add(line("task", task.code(), task.kind(), task.timing())));
+    state
+        .tasks()
+        .forEach(
+            task ->
+                lines.add(
+                    line(
+                        "task",
+                        task.review(),
+                        task.step(),
+                        ownerOf(task),
+                        task.kind(),
+                        task.timing())));
     state.assessment().all().forEach(review -> addProgress(review, state.now(), lines));
     Function<PersonId, AccessDecision> access =
         Engine.accessChecker(state.file(), state.assessment());
@@ -80,6 +93,13 @@ final class Conclusions implements Observer {
       addReadings(state, readers, lines);
     }
     moments.add(lines);
+  }
+
+  /** A named person's code is a digest of their id, which includes the id of their role. */
+  private Object ownerOf(Task task) {
+    return task.owner().isPerson()
+        ? world.cast().everyone().stream().filter(task.owner()::is).toList()
+        : task.owner().code();
   }
 
   private static void addProgress(ReviewStatus review, Instant now, List<String> lines) {

@@ -10,7 +10,8 @@ import java.util.Random;
 /**
  * The source of every choice, so that a seed repeats a run.
  *
- * @param words present if people answer every question that takes text, each with a word of its own
+ * @param words present in a thorough run, whose people answer every question that takes text with a
+ *     word of its own, and also take tasks that are queued behind another
  */
 record Dice(Random random, Optional<UniqueWords> words) {
   Dice(Random random) {
@@ -33,5 +34,9 @@ record Dice(Random random, Optional<UniqueWords> words) {
     List<T> all = new ArrayList<>(choices);
     Collections.shuffle(all, random);
     return all;
+  }
+
+  boolean isThorough() {
+    return words.isPresent();
   }
 }

@@ -178,8 +178,9 @@ final class RewordedPolicy {
       return NAMES.contains(key) ? names.get(node.text()) : reference(node.text());
     }
     if (node.isList()) {
+      String ofMappings = STEP_LINKS.contains(key) || key.equals("steps") ? "after" : "";
       return node.items().stream()
-          .map(item -> reworded(item, item.isText() || STEP_LINKS.contains(key) ? key : ""))
+          .map(item -> reworded(item, item.isText() ? key : ofMappings))
           .toList();
     }
     Map<String, Object> mapping = new LinkedHashMap<>();

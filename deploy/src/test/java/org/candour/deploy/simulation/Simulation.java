@@ -276,7 +276,7 @@ final class Simulation {
     TaskList list = TaskList.read(world, user, played.reference);
     CaseView view = world.openCase(user, played.reference);
     observer.opened(list, view);
-    if (!list.offers(task)) {
+    if (!world.dice().isThorough() && !list.offers(task)) {
       throw new AssertionError("The task is not on its owner's list: " + list);
     }
     result(TaskPages.perform(new Visit(world, played.plot, user, view, task)));

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Plays the same cases under a policy and under its {@link RewordedPolicy}, and compares the {@link
  * Conclusions} after every act.
+ *
+ * <p>One thing may differ. If an owner has several undated duties and nothing else ranks them,
+ * their list offers the one that the policy gives first.
  */
 @Tag("simulation")
 @Tag("sampled")
@@ -67,7 +70,7 @@ class WordingInvariantTest {
 
   private static List<List<String>> play(ByteString text) throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
-      World world = World.open(installation, text, SEED).withUniqueWords();
+      World world = World.open(installation, text, SEED).thorough();
       Conclusions conclusions = new Conclusions(world, new Observations(world, installation));
       Simulation simulation = new Simulation(world, conclusions);
       for (ReviewType type : world.reviewTypes()) {

@@ -52,7 +52,7 @@ record World(Services services, Framework framework, Cast cast, Dice dice, Tally
         new Tally(services.clock()));
   }
 
-  World withUniqueWords() {
+  World thorough() {
     return new World(
         services, framework, cast, new Dice(dice.random(), Optional.of(new UniqueWords())), tally);
   }

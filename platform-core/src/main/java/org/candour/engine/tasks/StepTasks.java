@@ -296,30 +296,27 @@ record StepTasks(
   }
 
   /**
-   * Returns the returns that a step works on, while none has arrived. Such a step is the duty that
-   * comes directly after the returns, in their stage, and opens with them.
+   * Returns the returns that a step works on, while none has arrived. Such a duty opens with the
+   * returns, in their stage, and is needed until the same decision.
    */
   private Optional<StepStatus> awaitedReturns(Step step) {
-    List<Step> steps = review.type().steps();
-    int index = review.type().positionOf(step.id());
-    if (index < 1 || !(step instanceof Step.Obligation)) {
+    if (step.guard().neededUntil().isEmpty()
+        || step.labels().stage().isEmpty()
+        || step.owner() instanceof Owner.ByAgency) {
       return Optional.empty();
     }
-    Step returns = steps.get(index - 1);
-    boolean worksOnThem =
-        returns.owner() instanceof Owner.ByAgency
-            && step.labels().stage().isPresent()
-            && step.labels().stage().equals(returns.labels().stage())
-            && step.guard()
-                .prerequisites()
-                .toList()
-                .equals(returns.guard().prerequisites().toList());
-    return review
-        .step(returns.id())
-        .filter(
-            status ->
-                worksOnThem
-                    && status.state() == StepStatus.State.OPEN
-                    && status.byAgency().isEmpty());
+    return review.steps().stream()
+        .filter(status -> status.state() == StepStatus.State.OPEN && status.byAgency().isEmpty())
+        .filter(status -> worksOn(step, status.step()))
+        .findFirst();
+  }
+
+  private static boolean worksOn(Step step, Step returns) {
+    return step instanceof Step.Obligation duty
+        && duty.requests().isEmpty()
+        && returns.owner() instanceof Owner.ByAgency
+        && step.guard().neededUntil().equals(returns.guard().neededUntil())
+        && step.labels().stage().equals(returns.labels().stage())
+        && step.guard().prerequisites().toList().equals(returns.guard().prerequisites().toList());
   }
 }

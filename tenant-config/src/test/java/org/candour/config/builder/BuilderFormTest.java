@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.config.Sample;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.form.NewSourceDocument;
@@ -180,6 +181,7 @@ class BuilderFormTest {
     author.save(
         STEPS + ".agency-facts.asks",
         "new-question.1.name: Last contact",
+        "new-question.1.means: something else",
         "new-question.1.required: yes");
 
     Step.Obligation returns = (Step.Obligation) author.review().step("agency-facts").orElseThrow();
@@ -324,6 +326,10 @@ class BuilderFormTest {
     String question = "new-question.1.name: Pwy sy'n poeni?";
     String means = "new-question.1.means: name of someone in the case";
 
+    assertThat(author.errors(ASKS, question))
+        .singleElement()
+        .asString()
+        .startsWith("new-question.1.means");
     assertThat(author.errors(ASKS, question, means, "new-question.1.type: date"))
         .containsExactly(
             "new-question.1.means: Select a kind of information that suits the type of answer");
@@ -370,7 +376,11 @@ class BuilderFormTest {
     Author adults = new Author("templates/children-and-adults");
     String decision = "reviews.adult-review.steps.decision";
 
-    adults.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
+    adults.save(
+        decision,
+        "new-option.1.name: Single agency",
+        "new-option.1.effect: closes",
+        "new-option.1.category: other-action");
 
     assertThat(adults.value(decision + ".options.single-agency.when"))
         .contains("care-needs")
@@ -378,11 +388,30 @@ class BuilderFormTest {
   }
 
   @Test
+  void a_new_outcome_says_what_kind_it_is_and_is_compared_as_that_whatever_its_name() {
+    String decision = STEPS + ".decision";
+    String name = "new-option.1.name: Adolygiad, not a domestic one";
+
+    assertThat(author.errors(decision, name))
+        .singleElement()
+        .asString()
+        .startsWith("new-option.1.category");
+    author.save(decision, name, "new-option.1.category: statutory-review=adult review");
+
+    assertThat(ReviewCategories.of(author.review()))
+        .containsExactlyInAnyOrder("rapid review", "adult review");
+  }
+
+  @Test
   void a_new_option_is_restricted_under_the_same_rule_as_no_review() {
     Author dudley = new Author("frameworks/dudley");
     String decision = "reviews.safeguarding-adult-review.steps.sar-decision";
 
-    dudley.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
+    dudley.save(
+        decision,
+        "new-option.1.name: Single agency",
+        "new-option.1.effect: closes",
+        "new-option.1.category: other-action");
 
     assertThat(dudley.value(decision + ".options.single-agency.when")).contains("adult-died");
     assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("NA-A-01");
@@ -426,7 +455,8 @@ class BuilderFormTest {
         .asString()
         .contains("needs at least one");
 
-    author.save(asks, remove, "new-question.1.name: Contacts");
+    author.save(
+        asks, remove, "new-question.1.name: Contacts", "new-question.1.means: something else");
     assertThat(author.policy().at(asks).keys()).containsExactly("contacts");
   }
 }

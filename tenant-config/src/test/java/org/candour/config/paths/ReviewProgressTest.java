@@ -202,8 +202,12 @@ class ReviewProgressTest {
   }
 
   @Test
-  void a_framework_with_stages_and_no_clock_shows_none() {
-    assertThat(progress(asked(FRAMEWORK.replaceAll("(?m)^ *clock:.*\n", ""))).clock()).isEmpty();
+  void a_framework_with_stages_and_no_clock_counts_down_to_its_decision() {
+    assertThat(
+            progress(asked(FRAMEWORK.replaceAll("(?m)^ *clock:.*\n", "")))
+                .clock()
+                .map(StatutoryClock::caption))
+        .contains("Decision due");
   }
 
   @Test

@@ -37,7 +37,11 @@ class EditEffectsTest {
       author.without(RETURN + ".asks");
     }
 
-    assertThat(save(RETURN + ".asks", "new-question.1.name: Contacts"))
+    assertThat(
+            save(
+                RETURN + ".asks",
+                "new-question.1.name: Contacts",
+                "new-question.1.means: something else"))
         .singleElement()
         .asString()
         .endsWith("new question “Contacts”");
