@@ -91,9 +91,8 @@
       words: Please cover the last two years, and include any concerns that were raised but not acted on.
       basis: report
       happened: T-9 11:30
-    - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-8 12:00 }
+    - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-8 12:00, answers: { panel-reference: NP-0417 } }
     - { by: grace-adeyemi, do: do-step, step: care-death-notice, basis: report, happened: T-8 12:15 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: national-panel-notice, basis: report, happened: T-7 10:00, answers: { panel-reference: NP-0417 } }
     - by: grace-adeyemi
       attach: Strategy meeting minutes.pdf
       review: review-1
@@ -365,8 +364,7 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-11 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-11 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh] }
-    - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-9 12:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: national-panel-notice, basis: report, happened: T-9 14:00, answers: { panel-reference: NP-0409 } }
+    - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-9 12:00, answers: { panel-reference: NP-0409 } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it. } }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-1 10:00, mode: in-room, basis: report, happened: T-8 09:00 }

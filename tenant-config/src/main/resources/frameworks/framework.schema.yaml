@@ -74,13 +74,13 @@ x-key-groups:
     concept, counts as, otherwise, report, register, columns, reference prefix, reminders, notice says, template,
     prefill, means, yes if, leads to, measured by, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
   # Adding one relaxes a rule.
-  relaxing: [replaced by, done with, when, for, unless answered, needed until, only who answered, until, closes]
+  relaxing: [replaced by, done with, same as, when, for, unless answered, needed until, only who answered, until, closes]
   # Lists that are stricter for being longer.
   cumulative lists: [tells, facts, each of, not if]
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
   # The previous release cannot parse a policy that has one.
-  unreleased: [means, yes if, leads to, measured by, key events in]
+  unreleased: [means, yes if, leads to, measured by, key events in, national panel, same as]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -136,6 +136,13 @@ $defs:
         description: The rules in the partnership's own documents that repeat the law or national guidance.
         $ref: '#/$defs/texts'
         examples: ['[NS-H-01]']
+      national panel:
+        title: Which external organisation is the national Panel?
+        x-names: [outside]
+        x-first: true
+        description: The Child Safeguarding Practice Review Panel. Notifying it of an incident starts the national deadline for the report.
+        $ref: '#/$defs/text'
+        examples: [national-panel]
       departures:
         title: Reasons for changing national rules
         description: The reason for weakening or removing each national rule, by rule id. The editor asks for it.
@@ -4018,6 +4025,10 @@ $defs:
                   to be recorded separately.
                 $ref: '#/$defs/text'
                 examples: [returns]
+              same as:
+                description: The case duty that has taken its place. This duty is no longer a task, and an entry for either completes both.
+                $ref: '#/$defs/text'
+                examples: [notification]
               done with:
                 title: Which other step completes it?
                 x-names: [steps]

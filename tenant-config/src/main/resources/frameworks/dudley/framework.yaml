@@ -73,6 +73,7 @@ posts:
   quality-assurance-chair: { name: Chair of the Quality Assurance and Performance Sub Group }
   learning-coordinator: { name: Learning and Development Co-ordinator }
 
+national panel: national-panel
 outside:
   national-panel: Child Safeguarding Practice Review Panel
   ofsted: Ofsted

@@ -79,6 +79,7 @@ posts:
     cites: "Framework, Commissioning a reviewer"
     level: refuse
 
+national panel: national-panel
 outside:
   national-panel: Child Safeguarding Practice Review Panel
   ofsted: Ofsted

@@ -436,16 +436,16 @@ examples:
 # A child's rapid review
 
   threshold-agreed:
-    name: Once the threshold is agreed the review begins, and the national Panel can be notified from day 2
+    name: Once the threshold is agreed the review begins, and the national Panel must be notified by day 5
     rules: [MK-F-06, MK-G-05, MK-H-04, MK-G-08, MK-K-01, MK-K-02, MK-K-03]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
     when: { do: begin }
     then:
-      steps: { begin: met, strategy-minutes: open, national-panel-notice: open, agency-information: open, facilitate: open, recommendation: open, scrutineer: waits }
+      steps: { begin: met, strategy-minutes: open, serious-incident-notification: open, national-panel-notice: not asked, agency-information: open, facilitate: open, recommendation: open, scrutineer: waits }
       tells:
         referral-form: none
-        serious-incident-notification: [Ofsted, MK Together Team]
+        serious-incident-notification: [Child Safeguarding Practice Review Panel, Ofsted, MK Together Team]
         begin: [Local Case Review Panel, Independent Safeguarding Scrutineer, the chair of the Review Group]
         national-panel-notice: [Child Safeguarding Practice Review Panel]
         outcome-to-review-group: [Review Group]
@@ -453,7 +453,7 @@ examples:
         national-panel-outcome: [Child Safeguarding Practice Review Panel]
         communications-and-legal: [MKCC Communications, MKCC Legal]
         review-to-start: [Child Safeguarding Practice Review Panel, Lead Safeguarding Partners]
-      due: { MK-H-04: 2026-03-04 to 2026-03-09, MK-G-08: 2026-03-03 }
+      due: { MK-H-04: 2026-03-09, MK-G-08: 2026-03-03 }
 
   threshold-not-met:
     name: If the threshold is not met, no further tasks are required
@@ -479,13 +479,12 @@ examples:
       - { when: { by: mkcc, do: serious-incident-notification } }
 
   national-panel-in-its-window:
-    name: The national Panel should not be notified before day 2, and notification after day 5 is late
+    name: The national Panel is notified once, which is never too early, and is late after day 5
     rules: [MK-H-04]
     from: child-referred
-    given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
     rows:
-      - { when: { at: 2026-03-03, do: national-panel-notice }, then: { marked: { note: MK-H-04 } } }
-      - { when: { at: 2026-03-04, do: national-panel-notice }, then: { marked: { note: none, late: none } } }
+      - { when: { at: 2026-03-02, do: serious-incident-notification }, then: { marked: { note: none, late: none }, steps: { national-panel-notice: met } } }
+      - { when: { at: 2026-03-03, do: national-panel-notice }, then: { marked: { note: none, late: none }, steps: { serious-incident-notification: met } } }
       - { when: { at: 2026-03-09, do: national-panel-notice }, then: { marked: { late: MK-H-02 } } }
       - { when: { at: 2026-03-10, do: national-panel-notice }, then: { marked: { late: [MK-H-02, MK-H-04] } } }
 
@@ -3007,14 +3006,14 @@ examples:
     facts: { subject: child, abuse: suspected, died: no, seriously-harmed: yes, place: our-area, normally-resident: no }
     given: [{ at: 2026-03-02, refer: child-rapid-review }]
     rows:
-      - { when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
-      - { facts: { abuse: known }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
-      - { facts: { died: yes, seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
-      - { facts: { abuse: neither }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { place: elsewhere-in-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { place: outside-england }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { place: outside-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
+      - { when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
+      - { facts: { abuse: known }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
+      - { facts: { died: yes, seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
+      - { facts: { abuse: neither }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { place: elsewhere-in-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { place: outside-england }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { place: outside-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
 
 # Agency returns
 

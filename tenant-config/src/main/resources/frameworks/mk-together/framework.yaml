@@ -106,6 +106,7 @@ posts:
     level: refuse
     not if: { works for: any agency, rule: MK-B-09 }
 
+national panel: national-panel
 outside:
   national-panel: Child Safeguarding Practice Review Panel
   home-office: Home Office
@@ -760,7 +761,7 @@ case duties:
     duty: Serious incident notification
     task: Submit the serious incident notification
     done: Serious incident notification submitted
-    guidance: ["The council submits the notification, even if another agency referred the case."]
+    guidance: ["The council submits the notification, even if another agency referred the case.", "Its Safeguarding and Quality team uses the national Panel's online form. Record the date on which that was sent, even if it was before the referral."]
     event: the serious incident was notified
     who: local-authority
     when:
@@ -776,8 +777,10 @@ case duties:
     cites: Thresholds, Escalation of disagreement
     level: refuse
     assumed: A notification is only required if the criteria for a serious incident are met.
-    also carries: [MK-K-01]
-    tells: [ofsted, mk-together-team]
+    also carries: [MK-K-01, MK-K-04]
+    tells: [national-panel, ofsted, mk-together-team]
+    asks:
+      panel-reference: { name: National Panel reference, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no }
     limits:
       - rule: MK-H-02
         says: The council must notify Ofsted and the MK Together Team within 5 working days of becoming aware of the incident.
@@ -786,6 +789,13 @@ case duties:
         within: 5 working days
         closed office days count: yes
         of: council-aware
+      - rule: MK-H-04
+        says: The national Panel is notified by day 5.
+        cites: Handbook, Appendix 4
+        level: warn
+        assumed: The handbook and the threshold document describe the same notification. The earlier of their two deadlines applies. The handbook's timetable starts on the second day, but does not forbid notifying sooner.
+        by: day 5
+        of: referral
   care-death-notice:
     duty: Notice of a death in care
     task: Notify the Secretary of State and Ofsted of the death
@@ -978,31 +988,12 @@ reviews:
         task: Notify the national Panel
         done: National Panel notified
         who: safeguarding-and-quality
-        when:
-          all of:
-            - { fact: abuse, is: [known, suspected] }
-            - any of: [{ fact: died }, { fact: seriously-harmed }]
-            - any of:
-                - { fact: place, is: our-area }
-                - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
-        after: [{ threshold-agreement: [strategy-meeting, panel] }]
+        same as: serious-incident-notification
         rule: MK-K-04
         says: The council's Safeguarding and Quality team notifies the national Panel using its online form.
         cites: Handbook, Appendix 4
         level: warn
         tells: national-panel
-        limits:
-          - rule: MK-H-04
-            says: The national Panel is notified between day 2 and day 5.
-            cites: Handbook, Appendix 4
-            level: warn
-            assumed: The handbook and the threshold document describe the same notification. The earlier of their two deadlines applies.
-            between: day 2 and day 5
-            of: referral
-          - rule: MK-H-02
-            within: 5 working days
-            closed office days count: yes
-            of: council-aware
         asks:
           panel-reference: { name: National Panel reference, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no }
       agency-information:

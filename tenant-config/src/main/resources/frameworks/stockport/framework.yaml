@@ -61,6 +61,7 @@ posts:
     level: refuse
     not if: { works for: any agency, rule: ST-B-04 }
 
+national panel: national-panel
 outside:
   national-panel: SCR National Panel
   ofsted: Ofsted

@@ -53,6 +53,7 @@ posts:
   independent-scrutineer: { name: Independent scrutineer, is: scrutineer }
   independent-reviewer: { name: Independent reviewer, per review: yes, rule: NA-C-18 }
 
+national panel: national-panel
 outside:
   national-panel: Child Safeguarding Practice Review Panel
   education-secretary: Secretary of State for Education

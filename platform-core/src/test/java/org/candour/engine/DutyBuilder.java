@@ -76,6 +76,7 @@ public record DutyBuilder(Step.Obligation step) {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
   }
@@ -115,6 +116,7 @@ public record DutyBuilder(Step.Obligation step) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(returns),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty()),

@@ -198,6 +198,7 @@ class LinkedDeadlinesTest {
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
               Optional.empty()),
           StepLabels.NONE);
     }

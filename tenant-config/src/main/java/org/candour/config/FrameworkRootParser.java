@@ -63,6 +63,8 @@ final class FrameworkRootParser {
     root.texts(NationalRuleParser.DOCUMENTS)
         .forEach(id -> context.names().check(SymbolKind.DOCUMENT, id));
     root.texts(NationalRuleParser.RULES);
+    root.optionalText(NationalRuleParser.PANEL)
+        .ifPresent(id -> context.names().check(SymbolKind.OUTSIDE, id));
     texts(root, NationalRuleParser.DEPARTURES);
     context.duties().read(root);
     root.items("rules")

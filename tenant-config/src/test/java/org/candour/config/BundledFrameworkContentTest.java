@@ -60,9 +60,9 @@ class BundledFrameworkContentTest {
 
   @ParameterizedTest
   @MethodSource("shipped")
-  void has_the_hash_of_every_version_pinned(PartnershipId partnership) throws IOException {
+  void has_the_hash_of_every_archived_version_pinned(PartnershipId partnership) throws IOException {
     assertThat(published().filter(line -> line.startsWith(partnership.value() + " ")))
-        .hasSize(BundledFrameworks.newestVersion(partnership));
+        .hasSizeGreaterThanOrEqualTo(BundledFrameworks.newestVersion(partnership) - 1);
   }
 
   /** An update is merged against the examples of the version that the partnership started from. */

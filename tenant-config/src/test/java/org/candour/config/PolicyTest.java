@@ -51,8 +51,8 @@ class PolicyTest {
     }
 
     @Test
-    void notifies_the_national_panel_from_day_2_to_day_5() {
-      assertEquals("2026-03-04 to 2026-03-09", window(framework, "MK-H-04", "2026-03-02"));
+    void notifies_the_national_panel_by_day_5() {
+      assertEquals("2026-03-09", due("MK-H-04", "2026-03-02"));
     }
 
     @Test
@@ -278,7 +278,7 @@ class PolicyTest {
   }
 
   private static List<TimeLimit> limits(Framework framework) {
-    return framework.reviews().values().stream()
+    return framework.pathways().stream()
         .flatMap(r -> r.steps().stream())
         .flatMap(s -> s.limits().stream())
         .toList();

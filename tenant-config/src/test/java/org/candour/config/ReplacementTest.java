@@ -2,8 +2,10 @@ package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,26 @@ class ReplacementTest {
         REFERRED + "]",
         "when: { do: tick, answers: { minuted: no } }",
         "then: { refused: [NS-A-01] }");
+  }
+
+  @Test
+  void the_same_as_a_case_duty_needs_that_duty_to_exist() {
+    assertThat(withSteps(tick("same as: notify")).read().frameworkErrors())
+        .extracting(FrameworkError::kind)
+        .contains(FrameworkError.Kind.DANGLING);
+  }
+
+  @Test
+  void the_same_as_a_case_duty_cannot_be_waited_for() {
+    String text =
+        new String(BundledFrameworks.text(new PartnershipId("mk-together")), StandardCharsets.UTF_8)
+            .replace(
+                "after: [partnership-considers, report-to-national-panel]",
+                "after: [national-panel-notice, report-to-national-panel]");
+
+    assertThat(new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).frameworkErrors())
+        .extracting(FrameworkError::kind)
+        .contains(FrameworkError.Kind.NOT_TOGETHER);
   }
 
   @Test

@@ -377,6 +377,13 @@ public final class CasePageFixture {
     return view(visible.journal(), visible.papers());
   }
 
+  /** Appoints a person who holds only this post. */
+  public PersonId holderOf(String post, String agency) {
+    PersonId person = new PersonId("holder-" + post);
+    appoint(person, agency, new HoldsPost(post));
+    return person;
+  }
+
   /** Appoints a person who only answers for an agency. */
   public PersonId contactFor(String agency) {
     PersonId person = new PersonId("contact-" + agency);

@@ -114,6 +114,9 @@ public final class GuessedMeanings {
   private static final Pattern PEOPLE =
       Pattern.compile(".*(famil|relative|household|sibling|children|people|practitioner).*");
 
+  private static final Pattern NATIONAL_PANEL =
+      Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
+
   private static final int MOST_REMEMBERED = 10_000;
   private static final Map<String, Meaning> REMEMBERED = new ConcurrentHashMap<>();
 
@@ -202,6 +205,11 @@ public final class GuessedMeanings {
   /** Whether the rows of one of the service's own lists describe people in the case. */
   public static boolean listsPeople(String id) {
     return PEOPLE.matcher(id).matches();
+  }
+
+  /** Whether an outside party is the national Panel, in a policy that does not say which is. */
+  public static boolean isNationalPanel(String name) {
+    return NATIONAL_PANEL.matcher(name).matches();
   }
 
   private static Meaning first(List<Guess> guesses, String id) {

@@ -304,8 +304,17 @@ public sealed interface Owner {
     }
   }
 
+  /** Whether it is the national Panel, to which serious incidents are notified. */
+  default boolean isNationalPanel() {
+    return this instanceof Outside outside && outside.nationalPanel();
+  }
+
   /** A party outside the service, such as a national panel. Users report its responses. */
-  record Outside(String name) implements Owner {
+  record Outside(String name, boolean nationalPanel) implements Owner {
+    public Outside(String name) {
+      this(name, false);
+    }
+
     @Override
     public String displayText() {
       return name;

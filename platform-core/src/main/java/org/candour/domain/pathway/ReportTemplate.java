@@ -8,7 +8,7 @@ import org.candour.domain.rule.Sentence;
 /**
  * The report that a type of review sends to an outside body, such as the national Panel.
  *
- * @param recipient the name of the body that receives it
+ * @param to the body that receives it
  * @param address the recipient's postal or email address
  * @param referenceQuestion the question whose answer is the recipient's own reference for the case
  * @param decisions the decisions and endorsements that it reports, in order
@@ -18,7 +18,7 @@ import org.candour.domain.rule.Sentence;
  */
 public record ReportTemplate(
     String name,
-    String recipient,
+    Owner to,
     Optional<String> address,
     Optional<String> referenceQuestion,
     List<String> decisions,
@@ -85,6 +85,11 @@ public record ReportTemplate(
     return name.chars().skip(1).anyMatch(Character::isUpperCase)
         ? name
         : Sentence.uncapitalise(name);
+  }
+
+  /** Returns the name of the body that receives it. */
+  public String recipient() {
+    return to.name();
   }
 
   public Optional<Section> section(String id) {

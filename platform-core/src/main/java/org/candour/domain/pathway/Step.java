@@ -63,7 +63,19 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
   /** Whether it is a duty that is no longer required, though an integration may still record it. */
   default boolean isReplaced() {
-    return this instanceof Obligation duty && duty.completion().replacedBy().isPresent();
+    return this instanceof Obligation duty
+        && (duty.completion().replacedBy().isPresent() || sameAs().isPresent());
+  }
+
+  /** Returns the case duty that has taken this duty's place. An entry for either completes both. */
+  default Optional<String> sameAs() {
+    return this instanceof Obligation duty ? duty.completion().sameAs() : Optional.empty();
+  }
+
+  /** Whether it is a duty that notifies the national Panel. */
+  default boolean tellsNationalPanel() {
+    return this instanceof Obligation duty
+        && duty.recipients().stream().anyMatch(Owner::isNationalPanel);
   }
 
   /** Returns the step whose first entry completes this duty, which is then never a task. */
@@ -198,6 +210,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      * @param appoints the post that it fills for this review only
      * @param doneWith the step whose first entry completes it
      * @param replacedBy what has taken its place, if it is no longer required
+     * @param sameAs the case duty for which it is another name
      */
     public record Completion(
         boolean byReferral,
@@ -207,7 +220,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         Optional<String> requests,
         Optional<String> appoints,
         Optional<String> doneWith,
-        Optional<Replacement> replacedBy) {}
+        Optional<Replacement> replacedBy,
+        Optional<String> sameAs) {}
 
     public List<Option> answers() {
       return responses.answers();

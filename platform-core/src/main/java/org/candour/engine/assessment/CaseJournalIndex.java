@@ -49,6 +49,7 @@ public final class CaseJournalIndex {
     journal.active().forEach(this::read);
     asFacts = withSubjects(facts, Long.MAX_VALUE);
     saysDied = Family.saysDied(asFacts);
+    caseDuties.ifPresent(new SharedDuties(this, frameworks)::link);
   }
 
   private Facts withSubjects(Map<String, Value> ofCase, long before) {

@@ -79,6 +79,7 @@ record RecurringDeadlines(
         new StepDeadline.Basis(
             Optional.of(on),
             due.opens(),
+            false,
             due.anchorSequence(),
             Optional.empty(),
             due.blackoutDays(),

@@ -43,6 +43,7 @@ public final class ReviewJournalIndex {
   private int version;
   private final List<KnownEntry> all = new ArrayList<>();
   private final Map<String, List<KnownEntry>> byStep = new HashMap<>();
+  private final List<Map.Entry<String, KnownEntry>> shared = new ArrayList<>();
   private final Map<String, LocalDate> extensions = new HashMap<>();
   private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
@@ -152,6 +153,7 @@ public final class ReviewJournalIndex {
                     .map(key -> known.sequence() > since.getOrDefault(key.step(), 0L))
                     .orElse(true))
         .forEach(left::add);
+    shared.forEach(entry -> left.share(entry.getKey(), entry.getValue()));
     left.involved.addAll(involved);
     return left;
   }
@@ -243,6 +245,14 @@ public final class ReviewJournalIndex {
       ReviewStepKey.from(known.event())
           .ifPresent(key -> byStep.computeIfAbsent(key.step(), s -> new ArrayList<>()).add(known));
     }
+  }
+
+  /** Counts an entry that was recorded under a step's other name as one of its own. */
+  void share(String step, KnownEntry known) {
+    shared.add(Map.entry(step, known));
+    List<KnownEntry> entries = byStep.computeIfAbsent(step, id -> new ArrayList<>());
+    entries.add(known);
+    entries.sort(Comparator.comparing(KnownEntry::sequence));
   }
 
   public String id() {

@@ -49,6 +49,7 @@ public record StepDeadline(
    *
    * @param calculation empty if its anchor has not occurred or no limit is set
    * @param opens the start of the window, before which it is too early
+   * @param openingWaived whether the step can be done before that start after all
    * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time
    *     it identifies the occurrence
    * @param extendedFrom the due date before any extension
@@ -58,6 +59,7 @@ public record StepDeadline(
   public record Basis(
       Optional<DeadlineCalculation> calculation,
       Optional<DeadlineCalculation> opens,
+      boolean openingWaived,
       long anchorSequence,
       Optional<LocalDate> extendedFrom,
       Optional<BlackoutDays> blackoutDays,
@@ -71,6 +73,7 @@ public record StepDeadline(
       return new Basis(
           calculation,
           Optional.empty(),
+          false,
           anchorSequence,
           Optional.empty(),
           Optional.empty(),
@@ -78,7 +81,8 @@ public record StepDeadline(
     }
 
     private Basis withoutClocks() {
-      return new Basis(calculation, opens, anchorSequence, extendedFrom, blackoutDays, List.of());
+      return new Basis(
+          calculation, opens, openingWaived, anchorSequence, extendedFrom, blackoutDays, List.of());
     }
   }
 
@@ -139,8 +143,33 @@ public record StepDeadline(
     return basis.calculation();
   }
 
+  /** Returns the time before which the step is too early. */
   public Optional<DeadlineCalculation> opens() {
-    return basis.opens();
+    return basis.openingWaived() ? Optional.empty() : basis.opens();
+  }
+
+  /** Returns the start of a window that {@link EarliestDates} has waived. */
+  public Optional<DeadlineCalculation> waivedOpening() {
+    return basis.openingWaived() ? basis.opens() : Optional.empty();
+  }
+
+  StepDeadline withOpeningWaived(String reason) {
+    Basis waived =
+        new Basis(
+            calculation(),
+            basis.opens(),
+            true,
+            anchorSequence(),
+            extendedFrom(),
+            blackoutDays(),
+            clocks());
+    return new StepDeadline(requirement, party, waived, dueBefore, message, state, met)
+        .withRemark(reason);
+  }
+
+  StepDeadline withRemark(String remark) {
+    return new StepDeadline(
+        requirement, party, basis, dueBefore, message + " " + remark, state, met);
   }
 
   public long anchorSequence() {

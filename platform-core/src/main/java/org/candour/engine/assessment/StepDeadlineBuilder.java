@@ -232,6 +232,7 @@ record StepDeadlineBuilder(
         new StepDeadline.Basis(
             calculated.closes(),
             calculated.opens(),
+            false,
             calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
             calculated.barred(),

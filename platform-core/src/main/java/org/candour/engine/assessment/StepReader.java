@@ -112,7 +112,7 @@ public final class StepReader {
   /** Reopens a notice for a subject whom it did not cover. No other step waits for that. */
   private StepStatus forEachSubject(StepStatus status) {
     Step step = status.step();
-    if (status.state() == State.NOT_ASKED || !subjects.distinguishes(step)) {
+    if (status.state() == State.NOT_ASKED || step.isReplaced() || !subjects.distinguishes(step)) {
       return status;
     }
     boolean again =
@@ -135,6 +135,7 @@ public final class StepReader {
     }
     return status.subjects().stream()
         .map(subject -> deadlinesFor.apply(subjects.datesOf(subject, status)).of(status))
+        .map(due -> subjects.applicable(status.step(), due))
         .min(
             Comparator.comparing(
                 due ->

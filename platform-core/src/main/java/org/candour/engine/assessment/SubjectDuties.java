@@ -70,6 +70,28 @@ record SubjectDuties(
     return own.with(dates);
   }
 
+  /**
+   * A second notice counts from its own dates, so a limit from the referral binds only the first.
+   */
+  List<StepDeadline> applicable(Step step, List<StepDeadline> deadlines) {
+    if (!isNotice(step)
+        || datesCountedFrom(step).isEmpty()
+        || (notices(step).size() < 2 && !isOwedAgain(step))) {
+      return deadlines;
+    }
+    return deadlines.stream().filter(due -> !countsOnlyFromReferral(step, due)).toList();
+  }
+
+  private static boolean countsOnlyFromReferral(Step step, StepDeadline due) {
+    List<DeadlineAnchor> anchors =
+        step.limits().stream()
+            .filter(limit -> limit.rule().equals(due.rule()))
+            .flatMap(limit -> limit.shape().anchors().stream())
+            .toList();
+    return !anchors.isEmpty()
+        && anchors.stream().allMatch(DeadlineAnchor.Referral.class::isInstance);
+  }
+
   /** Returns the entry that recorded the death, if the notice was given while they were alive. */
   private Optional<KnownEntry> firstSubjectsLaterDeath(Step step) {
     if (!index.saysDied() || (!isAlwaysOwed(step) && !(isNotice(step) && dependsOnDeath(step)))) {

@@ -18,6 +18,7 @@ import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ClosureCap;
 import org.candour.engine.assessment.DeemedAnswerResolver;
 import org.candour.engine.assessment.DisagreementBlocks;
+import org.candour.engine.assessment.EarliestDates;
 import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
@@ -177,7 +178,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 (entries, at, silent) ->
                     new StepReader(
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
-    List<StepStatus> all = ClosureCap.apply(type, steps.all(), about);
+    List<StepStatus> all = EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
     Optional<ReviewEnding> closed = steps.closed();
     ReviewStatus status =
         new ReviewStatus(

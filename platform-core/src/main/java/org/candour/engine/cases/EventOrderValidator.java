@@ -17,6 +17,8 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.pathway.TimeLimit;
@@ -48,8 +50,7 @@ public record EventOrderValidator(ReviewStatus review) {
           .flatMap(key -> in(context, key))
           .ifPresent(
               at ->
-                  result.addViolation(
-                      at.order().tooEarly(at.step().step(), day(event, context), "happened")));
+                  at.order().checkOrder(at.step().step(), day(event, context), "happened", result));
     }
   }
 
@@ -104,8 +105,7 @@ public record EventOrderValidator(ReviewStatus review) {
           .flatMap(key -> in(context, key))
           .ifPresent(
               at -> {
-                result.addViolation(
-                    at.order().tooEarly(at.step().step(), when.get(), Corrected.HAPPENED));
+                at.order().checkOrder(at.step().step(), when.get(), Corrected.HAPPENED, result);
                 result.addViolation(at.order().tooLate(at.step(), corrected.place(), when.get()));
                 if (completesStep(event.get())) {
                   new StepTimingValidator(context.framework(), at.step(), result)
@@ -128,6 +128,20 @@ public record EventOrderValidator(ReviewStatus review) {
 
   /** A named event and its time. */
   private record Event(String name, EventTime when) {}
+
+  /** A statutory notice keeps its true date, even if the policy puts another step first. */
+  private void checkOrder(Step step, EventTime when, String field, ValidationResult result) {
+    List<Reason> reasons = tooEarly(step, when, field);
+    if (!isStatutoryNotice(step)) {
+      result.addViolation(reasons);
+    } else if (!reasons.isEmpty()) {
+      result.note(Optional.of(step.rule()), "Given before a step that the policy puts first.");
+    }
+  }
+
+  private boolean isStatutoryNotice(Step step) {
+    return StatutoryNotices.of(review.type()).includes(step.id());
+  }
 
   private List<Reason> tooEarly(Step step, EventTime when, String field) {
     return prerequisites(step)
@@ -152,7 +166,7 @@ public record EventOrderValidator(ReviewStatus review) {
 
   private Stream<Event> prerequisites(Step step) {
     List<Event> events = new ArrayList<>();
-    if (dependsOnReferral(step)) {
+    if (dependsOnReferral(review.type(), step)) {
       events.add(new Event("the referral", review.opened()));
     }
     before(step)
@@ -181,7 +195,10 @@ public record EventOrderValidator(ReviewStatus review) {
   }
 
   /** Whether a step cannot have been done before the referral was received. */
-  public static boolean dependsOnReferral(Step step) {
+  public static boolean dependsOnReferral(ReviewType type, Step step) {
+    if (StatutoryNotices.of(type).includes(step.id())) {
+      return false;
+    }
     List<DeadlineAnchor> anchors =
         step.limits().stream()
             .map(TimeLimit::shape)
@@ -200,7 +217,7 @@ public record EventOrderValidator(ReviewStatus review) {
     return later(
         "The referral",
         when,
-        review.steps().stream().filter(s -> dependsOnReferral(s.step())).toList());
+        review.steps().stream().filter(s -> dependsOnReferral(review.type(), s.step())).toList());
   }
 
   /**
@@ -214,6 +231,7 @@ public record EventOrderValidator(ReviewStatus review) {
             quoted(step),
             when,
             review.steps().stream()
+                .filter(s -> !isStatutoryNotice(s.step()))
                 .filter(s -> before(s.step()).anyMatch(step.step().id()::equals))
                 .toList());
   }

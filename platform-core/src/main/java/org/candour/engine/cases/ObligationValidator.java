@@ -46,7 +46,16 @@ final class ObligationValidator {
       CaseFile caseFile,
       ValidationResult result) {
     Step.Obligation step = (Step.Obligation) status.step();
-    requireNotYetRecorded(stepDone, status, caseFile, result);
+    Optional<StepStatus> owedByCase =
+        step.sameAs()
+            .flatMap(id -> context.assessment().caseDuties().flatMap(duties -> duties.step(id)))
+            .filter(duty -> !duty.isDone());
+    if (owedByCase.isPresent()) {
+      new StepTimingValidator(context.framework(), owedByCase.get(), result)
+          .checkCompleted(context.happened());
+    } else {
+      requireNotYetRecorded(stepDone, status, caseFile, result);
+    }
     context.checkTiming(isPerAgency(step) ? status.owedBy(stepDone.agency()) : status, result);
     context.checkNotBlocked(stepDone.review(), status, stepDone.answer().orElse(""), result);
 
@@ -187,7 +196,7 @@ final class ObligationValidator {
     boolean again =
         (stepDone.agency().isPresent() && isPerAgency(status.step()))
             ? status.byAgency().containsKey(stepDone.agency().get())
-            : status.state() == StepStatus.State.MET && !isImplied(status, caseFile);
+            : status.state() == StepStatus.State.MET && !isImplied(stepDone, status, caseFile);
     if (again && !status.step().items().anyNumberOfTimes()) {
       result.addViolation(
           Reason.integrity("step", "“" + status.step().name() + "” has already been recorded.")
@@ -195,7 +204,7 @@ final class ObligationValidator {
     }
   }
 
-  private static boolean isImplied(StepStatus status, CaseFile caseFile) {
+  private static boolean isImplied(StepDone stepDone, StepStatus status, CaseFile caseFile) {
     return caseFile.journal().stream()
         .filter(e -> status.sequence().filter(sequence -> sequence == e.sequence()).isPresent())
         .anyMatch(
@@ -203,8 +212,9 @@ final class ObligationValidator {
                 e.event() instanceof ReviewOpened
                     || e.event() instanceof ProgressEvent.SittingPlanned
                     || ReviewStepKey.from(e.event())
-                        .map(ReviewStepKey::step)
-                        .filter(step -> status.step().doneWith().equals(Optional.of(step)))
+                        .filter(
+                            key ->
+                                !key.equals(new ReviewStepKey(stepDone.review(), stepDone.step())))
                         .isPresent());
   }
 

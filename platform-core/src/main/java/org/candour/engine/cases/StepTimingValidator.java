@@ -29,6 +29,9 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
   void checkCompleted(EventTime when) {
     for (StepDeadline due : status.due()) {
       checkEarly(due, when, "happened");
+      if (due.waivedOpening().filter(opens -> opens.tooEarly(when)).isPresent()) {
+        result.note(Optional.of(due.rule()), "Completed ahead of the local timetable.");
+      }
       tooEarly(due, when)
           .filter(reason -> staysOwedIfEarly(due))
           .ifPresent(

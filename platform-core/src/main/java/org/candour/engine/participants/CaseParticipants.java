@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.body.Post;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CommentEvent;
@@ -307,6 +308,8 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     for (Owner by : expandTags(responsibleParty(status, review, framework), framework)) {
       all.add(new Involvement(by, why, role, review, framework));
     }
+    namedRole(review, step)
+        .ifPresent(by -> all.add(new Involvement(by, why, role, review, framework)));
     if (!status.isDone()) {
       for (Owner by : expandTags(extensionGrantors(step), framework)) {
         all.add(
@@ -321,6 +324,39 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
               by, "a disagreement on " + why, InvolvementKind.REVIEWING, review, framework));
     }
     return all;
+  }
+
+  /**
+   * Returns the role that carries out a case duty for its agency, if a review's duty is the same as
+   * that one and names such a role.
+   */
+  public Optional<Owner> namedRole(ReviewStatus pathway, Step duty) {
+    if (!pathway.type().isOfCase()) {
+      return Optional.empty();
+    }
+    return whole.reviews().stream()
+        .flatMap(review -> review.type().steps().stream())
+        .filter(step -> step.sameAs().filter(duty.id()::equals).isPresent())
+        .map(Step::owner)
+        .filter(
+            role ->
+                isWithin(
+                    role,
+                    duty.owner(),
+                    caseFile.frameworks().version(pathway.version()).orElseThrow()))
+        .findFirst();
+  }
+
+  private static boolean isWithin(Owner role, Owner agencies, Framework framework) {
+    Optional<String> employer =
+        role instanceof Owner.HolderOf holder
+            ? Optional.ofNullable(framework.posts().get(holder.post())).flatMap(Post::agency)
+            : Optional.empty();
+    return expandTags(List.of(agencies), framework).stream()
+        .anyMatch(
+            owner ->
+                owner instanceof Owner.OfAgency agency
+                    && employer.equals(Optional.of(agency.agency())));
   }
 
   private static List<Owner> extensionGrantors(Step step) {

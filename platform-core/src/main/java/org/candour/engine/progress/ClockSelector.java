@@ -104,7 +104,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
         .toList();
   }
 
-  private static boolean countsFromStart(TimeLimitShape shape) {
+  static boolean countsFromStart(TimeLimitShape shape) {
     return shape.hasDeadline()
         && !(shape instanceof TimeLimitShape.Again)
         && shape.anchors().stream()

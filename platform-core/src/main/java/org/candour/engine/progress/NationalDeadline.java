@@ -1,15 +1,16 @@
 package org.candour.engine.progress;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.Assessment;
@@ -21,10 +22,10 @@ import org.candour.engine.assessment.StepStatus;
  * The day on which the national Panel may expect a report, if that is earlier than the local
  * deadline.
  *
- * <p>A policy can count its working days from the referral. The Panel may count the same number
- * from when it was notified or, if it was not notified in time, from when the incident became
- * known. A late referral would hide the days between. This is a warning only: the policy's own
- * deadline still applies.
+ * <p>A policy can count its working days from the referral. The Panel may count its own from when
+ * it was notified or, if it was not notified in time, from when the incident became known. A late
+ * referral would hide the days between. This is a warning only: the policy's own deadline still
+ * applies.
  *
  * @param due the national date
  * @param localDue the policy's date
@@ -33,8 +34,8 @@ import org.candour.engine.assessment.StepStatus;
 public record NationalDeadline(
     LocalDate due, LocalDate localDue, int workingDays, LocalDate start, Start countedFrom) {
 
-  private static final Pattern PANEL =
-      Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
+  /** The time that the Panel allows for the report, whatever a policy allows. */
+  private static final int WORKING_DAYS = 15;
 
   /** The event that starts the national count. */
   public enum Start {
@@ -51,35 +52,6 @@ public record NationalDeadline(
   private record Origin(LocalDate day, Start event) {}
 
   /**
-   * The duties of a pathway that notify the Panel, and those that notify others by a national rule.
-   */
-  private record Notifications(List<Step> ofPanel, List<Step> ofOthers) {
-    static Notifications of(ReviewType type) {
-      return type.derivedFromSteps(Notifications.class, () -> among(type.steps()));
-    }
-
-    private static Notifications among(List<Step> steps) {
-      List<Step> ofPanel = new ArrayList<>();
-      List<Step> ofOthers = new ArrayList<>();
-      for (Step step : steps) {
-        List<String> recipients =
-            step instanceof Step.Obligation duty ? duty.recipientNames() : List.of();
-        if (recipients.stream().anyMatch(NationalDeadline::namesPanel)) {
-          ofPanel.add(step);
-        } else if (!recipients.isEmpty() && step.rule().national()) {
-          ofOthers.add(step);
-        }
-      }
-      return new Notifications(List.copyOf(ofPanel), List.copyOf(ofOthers));
-    }
-  }
-
-  /** Whether a policy's words name the national Panel. Frameworks do not mark it. */
-  public static boolean namesPanel(String text) {
-    return PANEL.matcher(text).matches();
-  }
-
-  /**
    * Returns the national date of a review; empty unless its report is still owed and that date is
    * the earlier.
    */
@@ -92,7 +64,9 @@ public record NationalDeadline(
       ReviewStatus review, Assessment assessment, Optional<StatutoryClock> running) {
     return running
         .filter(
-            clock -> namesPanel(clock.caption()) && clock.unit() == StatutoryClock.Unit.WORKING_DAY)
+            clock ->
+                clock.unit() == StatutoryClock.Unit.WORKING_DAY
+                    && timesReport(review.type(), clock))
         .flatMap(
             clock ->
                 origin(review, assessment)
@@ -103,46 +77,91 @@ public record NationalDeadline(
 
   private static NationalDeadline count(StatutoryClock clock, Origin origin) {
     DeadlineCalculation local = clock.deadline().calculation().orElseThrow();
-    int days = ClockScale.of(local, local.day()).length();
     WorkingCalendar national = local.calendar().withOfficeOpen();
     LocalDate due =
         Stream.iterate(origin.day().plusDays(1), day -> day.plusDays(1))
             .filter(national::isWorkingDay)
-            .skip(days - 1L)
+            .skip(WORKING_DAYS - 1L)
             .findFirst()
             .orElseThrow();
-    return new NationalDeadline(due, clock.due(), days, origin.day(), origin.event());
+    return new NationalDeadline(due, clock.due(), WORKING_DAYS, origin.day(), origin.event());
   }
 
-  /** Prefers the notification of the Panel itself to any other that a national rule requires. */
+  /** Whether a clock runs to an outcome that goes to the Panel. */
+  private static boolean timesReport(ReviewType type, StatutoryClock clock) {
+    StatutoryNotices notices = StatutoryNotices.of(type);
+    boolean reportsToPanel =
+        type.report().filter(report -> report.to().isNationalPanel()).isPresent()
+            || type.steps().stream()
+                .anyMatch(step -> step.tellsNationalPanel() && !notices.includes(step.id()));
+    return reportsToPanel
+        && type.step(clock.deadline().step())
+            .filter(step -> !notices.includes(step.id()))
+            .filter(step -> isOutcome(type, step))
+            .isPresent();
+  }
+
+  /** Whether it is the main decision, sends the report or is timed from the start of the case. */
+  private static boolean isOutcome(ReviewType type, Step step) {
+    return ReviewOutcome.mainDecisions(type).stream().anyMatch(main -> main.id().equals(step.id()))
+        || type.report().filter(report -> report.sentAt().contains(step.id())).isPresent()
+        || step.limits().stream().anyMatch(limit -> ClockSelector.countsFromStart(limit.shape()));
+  }
+
+  /**
+   * Returns the earliest start. Once a notice has been given, any that is still owed is ignored.
+   */
   private static Optional<Origin> origin(ReviewStatus review, Assessment assessment) {
-    List<ReviewStatus> pathways = new ArrayList<>(List.of(review));
-    assessment.caseDuties().ifPresent(pathways::add);
-    List<StepStatus> notifications = new ArrayList<>();
-    pathways.forEach(
-        pathway ->
-            notifications.addAll(pathway.statusesOf(Notifications.of(pathway.type()).ofPanel())));
-    pathways.forEach(
-        pathway ->
-            notifications.addAll(pathway.statusesOf(Notifications.of(pathway.type()).ofOthers())));
-    for (StepStatus step : notifications) {
-      for (StepDeadline due : step.firstDue()) {
-        if (step.state() != StepStatus.State.NOT_ASKED && countsFromFact(step.step(), due)) {
-          return origin(due, review.opened().day());
-        }
-      }
-    }
-    return Optional.empty();
+    List<StepStatus> notices = noticesToPanel(review, assessment);
+    List<StepStatus> given =
+        notices.stream().filter(notice -> firstGiven(notice).isPresent()).toList();
+    return (given.isEmpty() ? notices : given)
+        .stream()
+            .flatMap(notice -> origin(notice, review.opened().day()).stream())
+            .min(Comparator.comparing(Origin::day).thenComparing(Origin::event));
   }
 
-  private static Optional<Origin> origin(StepDeadline notification, LocalDate referred) {
-    if (notification.state() == StepDeadline.State.MET) {
-      return notification.met().map(when -> new Origin(when.day(), Start.NOTIFICATION));
-    }
-    return notification
-        .calculation()
-        .filter(limit -> limit.day().isBefore(referred))
-        .map(limit -> new Origin(limit.anchor().day(), Start.AWARENESS));
+  private static Optional<Origin> origin(StepStatus notice, LocalDate referred) {
+    return notice.firstDue().stream()
+        .filter(due -> countsFromFact(notice.step(), due) && isLate(due, referred))
+        .map(due -> new Origin(due.calculation().orElseThrow().anchor().day(), Start.AWARENESS))
+        .min(Comparator.comparing(Origin::day))
+        .or(() -> firstGiven(notice).map(when -> new Origin(when.day(), Start.NOTIFICATION)));
+  }
+
+  /** Includes a case duty that describes the same notice without naming the Panel. */
+  private static List<StepStatus> noticesToPanel(ReviewStatus review, Assessment assessment) {
+    List<StepStatus> named =
+        Stream.concat(Stream.of(review), assessment.caseDuties().stream())
+            .flatMap(
+                pathway -> pathway.statusesOf(StatutoryNotices.of(pathway.type()).steps()).stream())
+            .filter(notice -> notice.step().tellsNationalPanel())
+            .toList();
+    Stream<StepStatus> unnamed =
+        assessment.caseDuties().stream()
+            .flatMap(duties -> duties.steps().stream())
+            .filter(
+                duty ->
+                    named.stream()
+                        .anyMatch(
+                            notice -> StatutoryNotices.shareDeadline(notice.step(), duty.step())));
+    return Stream.concat(named.stream(), unnamed)
+        .filter(notice -> notice.state() != StepStatus.State.NOT_ASKED)
+        .toList();
+  }
+
+  private static Optional<EventTime> firstGiven(StepStatus notice) {
+    return notice.firstDue().stream()
+        .flatMap(due -> due.met().stream())
+        .findFirst()
+        .or(notice::knownDate);
+  }
+
+  /** Whether it was given late, or was already overdue when the case was referred. */
+  private static boolean isLate(StepDeadline notice, LocalDate referred) {
+    return notice.met().isPresent()
+        ? notice.state() == StepDeadline.State.MET_LATE
+        : notice.day().filter(referred::isAfter).isPresent();
   }
 
   /**

@@ -20,6 +20,7 @@ import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.validation.Authority;
@@ -147,7 +148,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     }
     Optional<Owner> role =
         review.step(task.step()).stream()
-            .flatMap(step -> rolesFor(task, step))
+            .flatMap(step -> rolesFor(task, review, step))
             .filter(owner -> owner.code().equals(task.owner().code()))
             .findFirst();
     Optional<Framework> version = caseFile.frameworks().version(review.version());
@@ -159,9 +160,11 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   }
 
   /** A request for more time belongs to the role that may grant it, not to the step's owner. */
-  private Stream<Owner> rolesFor(Task task, StepStatus step) {
+  private Stream<Owner> rolesFor(Task task, ReviewStatus review, StepStatus step) {
     return task.kind() == Task.Kind.CHASE
         ? step.due().stream().flatMap(due -> step.extensionGrantors(due).stream())
-        : step.takenBy(assessment.facts()).stream();
+        : Stream.concat(
+            step.takenBy(assessment.facts()).stream(),
+            new CaseParticipants(caseFile, assessment).namedRole(review, step.step()).stream());
   }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.time.DeadlineCalculation;
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
+import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
@@ -168,9 +170,11 @@ record StepTasks(
     }
     // The owner of an escalation level may not be known yet.
     TaskOwner owner =
-        owed.stream()
-            .findFirst()
-            .map(task -> TaskOwner.of(task.owner()))
+        new CaseParticipants(caseFile, assessment)
+            .namedRole(review, status.step())
+            .filter(role -> vacancies().vacancyMessage(role.code()).isEmpty())
+            .or(() -> owed.stream().findFirst().map(PendingTask::owner))
+            .map(TaskOwner::of)
             .orElse(TaskOwner.BUSINESS_UNIT);
     if (awaitsFamilyList(status.step(), owner)) {
       return List.of(
@@ -301,7 +305,7 @@ record StepTasks(
    */
   private Optional<StepStatus> awaitedReturns(Step step) {
     if (step.guard().neededUntil().isEmpty()
-        || step.labels().stage().isEmpty()
+        || step.labels().stage().isEmpty() || StatutoryNotices.of(review.type()).includes(step.id())
         || step.owner() instanceof Owner.ByAgency) {
       return Optional.empty();
     }

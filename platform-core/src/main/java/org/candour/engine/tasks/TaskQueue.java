@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewProgress;
@@ -35,7 +36,7 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
   List<Task> arrange(List<Task> tasks) {
     List<Task> sorted = tasks.stream().sorted(order()).toList();
     Map<Line, List<Task>> lines =
-        sorted.stream().filter(TaskQueue::canWait).collect(Collectors.groupingBy(this::line));
+        sorted.stream().filter(this::canWait).collect(Collectors.groupingBy(this::line));
     return sorted.stream()
         .map(task -> canWait(task) ? inLine(task, lines.getOrDefault(line(task), List.of())) : task)
         .toList();
@@ -46,8 +47,9 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
     return task.ranked(new Task.Rank(0, !first, first ? line.size() - 1 : 0));
   }
 
-  private static boolean canWait(Task task) {
+  private boolean canWait(Task task) {
     return task.dueBefore().isEmpty()
+        && !StatutoryNotices.of(review.type()).includes(task.step())
         && task.timing().from().isEmpty()
         && Set.of(Task.Kind.DO, Task.Kind.CHASE, Task.Kind.REQUEST_RETURNS).contains(task.kind());
   }

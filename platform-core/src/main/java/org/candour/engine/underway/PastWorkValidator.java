@@ -19,6 +19,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.journal.PastStep;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -149,7 +150,11 @@ record PastWorkValidator(UnderWayOutline outline, PastWork work, Instant now) {
   }
 
   private Optional<Reason> checkOrder(ListedStep listed, LocalDate day, ReviewType pathway) {
-    if (day.isBefore(work.received()) && EventOrderValidator.dependsOnReferral(listed.step())) {
+    if (StatutoryNotices.of(pathway).includes(listed.step().id())) {
+      return Optional.empty();
+    }
+    if (day.isBefore(work.received())
+        && EventOrderValidator.dependsOnReferral(pathway, listed.step())) {
       return Optional.of(
           tooEarly(listed.dateField(), listed.quoted(), day, "the referral", work.received()));
     }

@@ -41,6 +41,7 @@ public final class ObligationFixture {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
   }

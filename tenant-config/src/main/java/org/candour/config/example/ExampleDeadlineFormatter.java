@@ -46,7 +46,8 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
             : due.calculation()
                 .map(ExampleDeadlineFormatter::format)
                 .or(() -> due.day().map(Object::toString));
-    Optional<String> opens = due.opens().map(ExampleDeadlineFormatter::format);
+    Optional<String> opens =
+        due.opens().or(due::waivedOpening).map(ExampleDeadlineFormatter::format);
     if (opens.isPresent()) {
       return closes.map(end -> opens.get() + " to " + end).orElse("not before " + opens.get());
     }

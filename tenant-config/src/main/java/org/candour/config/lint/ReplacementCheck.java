@@ -17,10 +17,30 @@ import org.candour.domain.pathway.StepItems;
 final class ReplacementCheck implements SemanticChecks.Check {
   private static final String REPLACED_BY = "replaced by";
   private static final String DONE_WITH = "done with";
+  private static final String SAME_AS = "same as";
 
   @Override
   public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(framework, ReplacementCheck::check);
+    return Stream.concat(
+        StepTraversal.each(framework, ReplacementCheck::check),
+        StepTraversal.each(framework, (review, step) -> checkSameAs(framework, review, step)));
+  }
+
+  /** An entry for either duty must be enough for the other, and no step may lose a prerequisite. */
+  private static Stream<Violation> checkSameAs(Framework framework, ReviewType review, Step step) {
+    Optional<Step> other =
+        step.sameAs().flatMap(id -> framework.ofCase().flatMap(duties -> duties.step(id)));
+    if (other.isEmpty()) {
+      return Stream.empty();
+    }
+    String path = StepTraversal.path(review, step);
+    if (review.steps().stream().anyMatch(later -> review.precedes(step.id(), later.id()))) {
+      return Stream.of(violation(path, SAME_AS, "a duty that another step waits for"));
+    }
+    return Stream.of(step, other.get())
+        .flatMap(duty -> ownEntryNeeded((Step.Obligation) duty).stream())
+        .limit(1)
+        .map(with -> violation(path, SAME_AS, with));
   }
 
   private static Stream<Violation> check(ReviewType review, Step step) {
@@ -35,7 +55,8 @@ final class ReplacementCheck implements SemanticChecks.Check {
                                 violation(
                                     path + ".asks." + question.field().id(), REPLACED_BY, with))
                         .stream());
-    String key = step.isReplaced() ? REPLACED_BY : DONE_WITH;
+    String key =
+        step.sameAs().map(other -> SAME_AS).orElse(step.isReplaced() ? REPLACED_BY : DONE_WITH);
     Optional<String> conflict =
         step instanceof Step.Obligation duty && (duty.isReplaced() || duty.doneWith().isPresent())
             ? conflict(review, duty)
@@ -73,6 +94,17 @@ final class ReplacementCheck implements SemanticChecks.Check {
           .map(other -> DONE_WITH)
           .or(() -> duty.limits().stream().findFirst().map(limit -> "a time limit"));
     }
+    return ownEntryNeeded(duty)
+        .or(
+            () ->
+                duty.doneWith()
+                    .flatMap(review::step)
+                    .filter(other -> other.isReplaced() || other.doneWith().isPresent())
+                    .map(other -> "a step that no one is asked to do"));
+  }
+
+  /** Says why another step's entry cannot complete a duty. */
+  private static Optional<String> ownEntryNeeded(Step.Obligation duty) {
     if (duty.owner() instanceof Owner.ByAgency) {
       return Optional.of("who: " + duty.owner().name());
     }
@@ -80,10 +112,7 @@ final class ReplacementCheck implements SemanticChecks.Check {
         || duty.askedQuestions().stream().anyMatch(ask -> ask.rule().isPresent())) {
       return Optional.of("a duty that needs an answer");
     }
-    return duty.doneWith()
-        .flatMap(review::step)
-        .filter(other -> other.isReplaced() || other.doneWith().isPresent())
-        .map(other -> "a step that no one is asked to do");
+    return Optional.empty();
   }
 
   private static Violation violation(String path, String key, String with) {

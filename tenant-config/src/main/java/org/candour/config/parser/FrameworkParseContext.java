@@ -16,6 +16,7 @@ import org.candour.domain.time.CountingConvention;
 public final class FrameworkParseContext {
   private final SymbolTable names;
   private final RuleRegistry rules;
+  private final NationalRuleParser national;
   private final ErrorCollector errors;
   private final Map<String, Field> facts = new LinkedHashMap<>();
   private final Map<String, Field> appointmentQuestions = new LinkedHashMap<>();
@@ -30,6 +31,7 @@ public final class FrameworkParseContext {
     this.errors = errors;
     this.names = new SymbolTable(root, errors);
     this.rules = new RuleRegistry(root, names, errors);
+    this.national = new NationalRuleParser(root);
     this.caseDuties = StepSymbolTable.ofCase(root, names);
     this.reviews =
         root.at("reviews")
@@ -44,6 +46,10 @@ public final class FrameworkParseContext {
 
   public RuleRegistry rules() {
     return rules;
+  }
+
+  NationalRuleParser national() {
+    return national;
   }
 
   public ErrorCollector frameworkErrors() {

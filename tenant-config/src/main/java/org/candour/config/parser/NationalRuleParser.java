@@ -3,6 +3,7 @@ package org.candour.config.parser;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.yaml.YamlNode;
+import org.candour.domain.criteria.GuessedMeanings;
 
 /**
  * Reads which rules are national, and the reasons for departing from them. The ids need not
@@ -11,11 +12,19 @@ import org.candour.config.yaml.YamlNode;
 public record NationalRuleParser(YamlNode.Keys root) {
   public static final String DOCUMENTS = "national documents";
   public static final String RULES = "national rules";
+  public static final String PANEL = "national panel";
   public static final String DEPARTURES = "departures";
 
   boolean isNational(String rule, String cites) {
     return texts(RULES).anyMatch(rule::equals)
         || texts(DOCUMENTS).anyMatch(cites.split(",", -1)[0]::equals);
+  }
+
+  /** Whether the outside party with this id and name is the national Panel. */
+  boolean isPanel(String id, String name) {
+    return root.at(PANEL).isPresent()
+        ? texts(PANEL).anyMatch(id::equals)
+        : GuessedMeanings.isNationalPanel(name);
   }
 
   Optional<String> departure(String rule) {

@@ -34,9 +34,11 @@ final class OwnerParser {
       Set.of("whoever referred", "the agency that referred", "the referrer");
 
   private final SymbolTable names;
+  private final NationalRuleParser national;
 
   OwnerParser(FrameworkParseContext context) {
     this.names = context.names();
+    this.national = context.national();
   }
 
   /** Parses a step's owner. A missing owner has its own kind of error. */
@@ -87,7 +89,7 @@ final class OwnerParser {
       case AGENCY -> new Owner.OfAgency(id, called);
       case POST -> new Owner.HolderOf(id, called);
       case BODY -> new Owner.OfBody(id, called);
-      default -> new Owner.Outside(called);
+      default -> new Owner.Outside(called, national.isPanel(id, called));
     };
   }
 
@@ -115,6 +117,6 @@ final class OwnerParser {
     names
         .findIdByName(id)
         .ifPresent(matchingId -> names.warnNameInsteadOfId(reference, matchingId));
-    return new Owner.Outside(id);
+    return new Owner.Outside(id, national.isPanel(id, id));
   }
 }

@@ -19,8 +19,7 @@ record ReportParser(FrameworkParseContext context) {
             .required("to")
             .flatMap(section::text)
             .map(owners::recipient)
-            .map(Owner::name)
-            .orElse(""),
+            .orElse(new Owner.Outside("")),
         section.optionalText("address").map(YamlNode.Text::text),
         section.optionalText("their reference").map(YamlNode.Text::text),
         requiredIds(section, "decided at"),

@@ -120,7 +120,10 @@ final class StepParser {
                     .map(post -> context.names().check(SymbolKind.POST, post))
                 : Optional.empty(),
             inReview ? section.optionalText("done with").map(steps::check) : Optional.empty(),
-            inReview ? QuestionListParser.replacement(context, section) : Optional.empty());
+            inReview ? QuestionListParser.replacement(context, section) : Optional.empty(),
+            inReview
+                ? section.optionalText("same as").map(context.caseDuties()::check)
+                : Optional.empty());
     return new Step.Obligation(
         section.id(),
         name,

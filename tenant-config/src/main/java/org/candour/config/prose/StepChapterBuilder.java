@@ -259,6 +259,13 @@ final class StepChapterBuilder {
           duty.completedBy(MeetingTask.Kind.MINUTES).map(this::stepName),
           "It is completed by confirming the minutes of the meeting for ");
       describe(
+          "same as",
+          "When",
+          duty.sameAs()
+              .flatMap(id -> displayNames.framework().ofCase().flatMap(duties -> duties.step(id)))
+              .map(other -> "“" + other.name() + "”"),
+          "It is not a separate task, because it is the same as ");
+      describe(
           "done with",
           "When",
           duty.doneWith().map(this::stepName),

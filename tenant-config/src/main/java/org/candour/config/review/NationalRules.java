@@ -25,6 +25,7 @@ import org.candour.domain.form.Replacement;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -38,6 +39,7 @@ import org.candour.domain.rule.Rule;
 final class NationalRules {
   private static final String REPLACED_BY = "replaced by";
   private static final String DONE_WITH = "done with";
+  private static final String SAME_AS = "same as";
 
   private final Framework oldFramework;
   private final Framework newFramework;
@@ -134,7 +136,36 @@ final class NationalRules {
         .map(other -> weakening(Objects.requireNonNull(oldFramework.rules().get(rule)), other))
         .orElse(Optional.of("no longer required"))
         .ifPresent(how -> add(rule, at, at, how));
-    compareKeys(rule, at, before.at(at), after.at(now.get()));
+    if (!isMerged(at)) {
+      compareKeys(rule, at, before.at(at), after.at(now.get()));
+    }
+  }
+
+  private boolean isMerged(PolicyPath at) {
+    return after.at(at).has(SAME_AS)
+        && oldFramework.pathways().stream()
+            .anyMatch(
+                review ->
+                    review.steps().stream()
+                        .anyMatch(
+                            step ->
+                                PolicyPath.ofStep(review, step.id()).equals(at)
+                                    && mergedInto(review, step).isPresent()));
+  }
+
+  /** Returns the case duty that now gives a step's notice, to all the same recipients. */
+  private Optional<Step> mergedInto(ReviewType review, Step step) {
+    return newFramework
+        .pathway(review.id())
+        .flatMap(type -> type.step(step.id()))
+        .flatMap(Step::sameAs)
+        .flatMap(id -> newFramework.ofCase().flatMap(duties -> duties.step(id)))
+        .filter(
+            other ->
+                step instanceof Step.Obligation old
+                    && other instanceof Step.Obligation duty
+                    && StatutoryNotices.shareDeadline(old, duty)
+                    && duty.recipients().containsAll(old.recipients()));
   }
 
   private static boolean isStepLimit(PolicyPath at) {
@@ -242,7 +273,7 @@ final class NationalRules {
   /** Whether it is asked for again, or is a question that must be answered in the report. */
   private static boolean staysRequired(PolicyPath at, String key, PolicyNode now) {
     if (!now.exists()) {
-      return key.equals(REPLACED_BY) || key.equals(DONE_WITH);
+      return key.equals(REPLACED_BY) || key.equals(DONE_WITH) || key.equals(SAME_AS);
     }
     return key.equals(REPLACED_BY) && !at.isStep() && now.is(Replacement.REPORT.keyword());
   }
@@ -250,7 +281,7 @@ final class NationalRules {
   private static String relaxation(String key) {
     return switch (key) {
       case "closes" -> "now ends the review";
-      case REPLACED_BY, DONE_WITH -> "no one is asked for it any more";
+      case REPLACED_BY, DONE_WITH, SAME_AS -> "no one is asked for it any more";
       default -> "applies in fewer cases";
     };
   }
@@ -281,16 +312,17 @@ final class NationalRules {
       return;
     }
     PolicyPath at = PolicyPath.ofStep(review, step.id());
+    Optional<Step> merged = mergedInto(review, step);
     for (TimeLimit limit : step.limits()) {
       if (national.contains(limit.rule().id().value())) {
-        LimitComparison.weakening(limit, now.get())
+        LimitComparison.weakening(limit, merged.orElse(now.get()))
             .ifPresent(how -> add(limit.rule().id().value(), at, at.child("limits"), how));
       }
     }
     if (step instanceof Step.Decision old && now.get() instanceof Step.Decision decision) {
       compareOptions(at, old, decision);
     }
-    if (national.contains(step.rule().id().value())) {
+    if (merged.isEmpty() && national.contains(step.rule().id().value())) {
       lostPrerequisite(review, step, next.get())
           .or(() -> lostBranch(review, step, next.get(), now.get()))
           .ifPresent(how -> add(step.rule().id().value(), at, at.child("after"), how));

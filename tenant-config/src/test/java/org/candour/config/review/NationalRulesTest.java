@@ -61,6 +61,23 @@ class NationalRulesTest {
   }
 
   @Test
+  void aNoticeMayMergeOnlyIntoACaseDutyThatGivesIt() {
+    PartnershipId partnership = new PartnershipId("mk-together");
+    ParsedDraft twice =
+        parsed(new String(BundledFrameworks.text(partnership, 5), StandardCharsets.UTF_8));
+    String merged = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
+    String dropped =
+        merged.replace("same as: serious-incident-notification", "same as: care-death-notice");
+
+    assertThat(DraftComparison.of(twice, parsed(merged)).orElseThrow().departures())
+        .extracting(Departure::rule)
+        .doesNotContain("MK-F-01", "MK-K-04", "MK-H-02");
+    assertThat(DraftComparison.of(twice, parsed(dropped)).orElseThrow().departures())
+        .extracting(Departure::rule)
+        .contains("MK-K-04");
+  }
+
+  @Test
   void aQuestionMayMoveToTheReportButNotBecomeGuidance() {
     ParsedDraft asked = parsed(BASE.replace(", replaced by: the report", ""));
     ParsedDraft dropped =

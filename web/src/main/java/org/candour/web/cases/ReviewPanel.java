@@ -140,6 +140,7 @@ public record ReviewPanel(
     List<StepRow> later = new ArrayList<>();
     for (StepStatus status : review.steps()) {
       if (status.state() == StepStatus.State.NOT_ASKED
+          || status.step().sameAs().isPresent()
           || (status.step().doneWith().isPresent() && status.due().isEmpty())
           || concernsOtherCases(review, status, view)) {
         continue;

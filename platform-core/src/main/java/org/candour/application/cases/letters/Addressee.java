@@ -7,10 +7,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.progress.NationalDeadline;
 
 /**
  * A possible recipient of a letter about a review.
@@ -69,8 +69,9 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
     }
     return review.type().steps().stream()
         .filter(Step.Obligation.class::isInstance)
-        .flatMap(step -> ((Step.Obligation) step).recipientNames().stream())
-        .filter(NationalDeadline::namesPanel)
+        .flatMap(step -> ((Step.Obligation) step).recipients().stream())
+        .filter(Owner::isNationalPanel)
+        .map(Owner::name)
         .findFirst();
   }
 }

@@ -195,6 +195,14 @@ record CaseFrontSheet(
     ReviewProgress.of(review, made)
         .clock()
         .ifPresent(clock -> lines.add(new Line(clock.caption(), LondonTime.format(clock.due()))));
+    view.nationalDeadline(review)
+        .ifPresent(
+            national ->
+                lines.add(
+                    new Line(
+                        "The national Panel may expect the report by",
+                        LondonTime.format(national.due()),
+                        true)));
     return new FrontSection("Decision", false, lines);
   }
 

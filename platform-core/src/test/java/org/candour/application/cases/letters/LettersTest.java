@@ -38,7 +38,7 @@ class LettersTest {
         at.db().store(),
         new ReferenceDataCache(
             new StubPolicyTextService(
-                Northshire.notifying("notice", new Owner.Outside("The National Panel")))),
+                Northshire.notifying("notice", new Owner.Outside("The National Panel", true)))),
         at::now);
   }
 

@@ -20,6 +20,7 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
@@ -46,7 +47,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
     ReportTemplate report =
         new ReportTemplate(
             "Outcome report",
-            "National Panel",
+            new Owner.Outside("National Panel", true),
             Optional.of("panel@example.org"),
             Optional.of("summary"),
             List.of("what-next"),

@@ -1,0 +1,37 @@
+package org.candour.application.meetings.packs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.document.pdf.FrontSection;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.OnDate;
+import org.candour.web.CasePageFixture;
+import org.junit.jupiter.api.Test;
+
+/** Is in this module because it needs a case under a bundled framework. */
+class CaseFrontSheetTest {
+  @Test
+  void warns_of_an_earlier_national_date() {
+    Value aware = new Value.Moment(new OnDate(LocalDate.of(2026, 2, 12)));
+    CaseView view =
+        CasePageFixture.withStep("mk-together", "national-panel-outcome")
+            .referredWith(Map.of("incident-on", aware, "council-aware", aware))
+            .view();
+    CaseFrontSheet sheet =
+        new CaseFrontSheet(
+            view,
+            view.assessment().reviews().get(0),
+            CasePageFixture.NOW,
+            Optional.empty(),
+            List.of());
+
+    assertThat(sheet.sections(Map.of()))
+        .flatExtracting(FrontSection::lines)
+        .anyMatch(line -> line.warning() && line.text().equals("5 March 2026"));
+  }
+}
