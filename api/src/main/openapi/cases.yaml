@@ -2735,6 +2735,7 @@ components:
       description: |
         Records one member's agreement to a body's endorsement, extension or settlement of a disagreement. It takes
         effect once as many members have agreed as the body's rule requires. Requires `If-Match`.
+        `decide` is for a decision that the framework marks `without a meeting`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -2743,7 +2744,7 @@ components:
             do: { type: string, enum: [agree] }
             review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
-            act: { type: string, enum: [endorse, extend, settle] }
+            act: { type: string, enum: [endorse, extend, settle, decide] }
             to: { type: string, maxLength: 200, description: "The outcome, the option, or the rule of the limit to extend." }
             until: { $ref: "#/components/schemas/GivenDay" }
             reason: { type: string, maxLength: 20000, description: The reason for the extension. }

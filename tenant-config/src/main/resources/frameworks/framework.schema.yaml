@@ -79,8 +79,9 @@ x-key-groups:
   cumulative lists: [tells, facts, each of, not if]
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
-  # The previous release cannot parse a policy that has one.
-  unreleased: [means, yes if, leads to, measured by, key events in, national panel, same as]
+  # The previous release cannot parse a policy that has one, as a key or as a value.
+  unreleased: [means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
+    unless heard]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -3187,9 +3188,9 @@ $defs:
               examples: ['yes']
             of:
               title: Counted from what?
-              x-names: [referral, dates, steps, planned, meetings]
+              x-names: [referral, request, dates, steps, planned, meetings]
               x-first: true
-              description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and a step, “next
+              description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step, “next
                 meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the first or last
                 of several.'
               $ref: '#/$defs/event'
@@ -3223,9 +3224,9 @@ $defs:
             examples: ['yes']
           of:
             title: Counted from what?
-            x-names: [referral, dates, steps, planned, meetings]
+            x-names: [referral, request, dates, steps, planned, meetings]
             x-first: true
-            description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and a step, “next
+            description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step, “next
               meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the first or last
               of several.'
             $ref: '#/$defs/event'
@@ -3271,7 +3272,7 @@ $defs:
       properties:
         first of:
           title: Whichever of these is first
-          x-names: [referral, dates, steps, planned, meetings]
+          x-names: [referral, request, dates, steps, planned, meetings]
           x-first: true
           x-kind: The first of them
           description: Whichever happens first.
@@ -3286,7 +3287,7 @@ $defs:
       properties:
         last of:
           title: Whichever of these is last
-          x-names: [referral, dates, steps, planned, meetings]
+          x-names: [referral, request, dates, steps, planned, meetings]
           x-first: true
           x-kind: The last of them
           description: Whichever happens last, once all have.
@@ -3356,9 +3357,9 @@ $defs:
                   examples: [month, quarter, 18 months]
                 of:
                   title: Counted from what?
-                  x-names: [referral, dates, steps, planned, meetings]
+                  x-names: [referral, request, dates, steps, planned, meetings]
                   x-first: true
-                  description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and a step,
+                  description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step,
                     “next meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the
                     first or last of several.'
                   $ref: '#/$defs/event'
@@ -3431,9 +3432,9 @@ $defs:
                           examples: [7 and 13 working days]
                         of:
                           title: Counted from what?
-                          x-names: [referral, dates, steps, planned, meetings]
+                          x-names: [referral, request, dates, steps, planned, meetings]
                           x-first: true
-                          description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and
+                          description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and
                             a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar of”
                             a body, or the first or last of several.'
                           $ref: '#/$defs/event'
@@ -3481,9 +3482,9 @@ $defs:
                               examples: [5 working days]
                             of:
                               title: Counted from what?
-                              x-names: [referral, dates, steps, planned, meetings]
+                              x-names: [referral, request, dates, steps, planned, meetings]
                               x-first: true
-                              description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned”
+                              description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned”
                                 and a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar
                                 of” a body, or the first or last of several.'
                               $ref: '#/$defs/event'
@@ -3514,9 +3515,9 @@ $defs:
                                 examples: ['yes']
                               of:
                                 title: Counted from what?
-                                x-names: [referral, dates, steps, planned, meetings]
+                                x-names: [referral, request, dates, steps, planned, meetings]
                                 x-first: true
-                                description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned”
+                                description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned”
                                   and a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar
                                   of” a body, or the first or last of several.'
                                 $ref: '#/$defs/event'
@@ -3885,6 +3886,11 @@ $defs:
                 - const: not set
                 - $ref: '#/$defs/text'
               examples: [not set]
+            without a meeting:
+              title: Are the members asked to respond without a meeting?
+              description: Whether each member of the group is asked for a response, in place of a meeting. The default is no.
+              $ref: '#/$defs/yes or no'
+              examples: ['yes']
             recommends:
               title: Is it only a recommendation?
               description: Whether it is only a recommendation. The default is no.
@@ -3931,6 +3937,11 @@ $defs:
                 additionalProperties:
                   $ref: '#/$defs/outcome'
                 examples: ['{ agrees: { name: Agrees, then: goes on } }']
+              without a meeting:
+                title: Are the members asked to respond without a meeting?
+                description: Whether each member of the group is asked for a response, in place of a meeting. The default is no.
+                $ref: '#/$defs/yes or no'
+                examples: ['yes']
               silence means:
                 title: What happens if there is no response?
                 x-first: true

@@ -165,6 +165,7 @@ examples:
     name: Scoping requests go out on the second working day, and returns are due five working days later
     rules: [DU-H-02, DU-H-03, DU-A-09, DU-D-03]
     from: child-referred
+    given: [{ involve: [housing] }]
     when: { at: 2026-03-04, do: scoping-sent }
     then:
       due: { DU-H-03: 2026-03-11 }
@@ -667,7 +668,7 @@ examples:
     name: Scoping is requested on Monday 9 March
     rules: [DU-H-09]
     from: adult-referred
-    given: [{ at: 2026-03-09, reach: scoping-sent }]
+    given: [{ at: 2026-03-09, reach: scoping-sent }, { involve: [housing] }]
     when: { do: scoping-sent }
     then: { due: { DU-H-09: 2026-04-08 }, steps: { scoping-returned: open, sar-recommendation: open } }
 

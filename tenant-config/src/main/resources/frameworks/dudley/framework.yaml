@@ -456,7 +456,7 @@ reviews:
             level: remind
             assumed: The 5 working days run from the date the template is sent.
             within: 5 working days
-            of: scoping-sent
+            of: the request
       pack-shared:
         duty: Documents shared for the meeting
         task: Send the papers for the meeting
@@ -1042,7 +1042,7 @@ reviews:
             level: remind
             assumed: The 20 working days run from the date scoping is requested, and are part of the six to eight weeks.
             within: 20 working days
-            of: scoping-sent
+            of: the request
       sar-recommendation:
         decision: SAR Panel's recommendation
         task: Record the SAR Panel's recommendation

@@ -11,6 +11,8 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
@@ -104,6 +106,14 @@ record StepWork(Visit visit) {
   private CaseCommand command(Offer offer, String option) {
     String review = visit.task().review();
     Map<String, Value> answers = fillIn(offer, option);
+    if (visit.status().asksMembers() && visit.basis(offer) == EntryBasis.ACT) {
+      DecisionEvent.Agreed.Act act =
+          offer.act() == Offer.Act.DECIDE
+              ? DecisionEvent.Agreed.Act.DECIDE
+              : DecisionEvent.Agreed.Act.ENDORSE;
+      return new DecisionCommand.Agree(
+          review, offer.step(), act, option, Optional.empty(), Optional.empty(), answers);
+    }
     return switch (offer.act()) {
       case DECIDE -> new DecisionCommand.Decide(review, offer.step(), option, answers);
       case ENDORSE -> new DecisionCommand.Endorse(review, offer.step(), option, answers);

@@ -44,6 +44,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Proposal;
@@ -238,10 +239,14 @@ public record CaseCommandHandler(CommandContext context) {
     JournalEvent event = events.get(0);
     if (event instanceof DecisionEvent.Agreed agreed && agreed.agreedEvent().isPresent()) {
       // the agreement of the last required member also records the body's decision
-      Optional<UpdatedCase> together =
-          appendIfAccepted(row, journal, List.of(event, agreed.agreedEvent().get()));
-      if (together.isPresent()) {
-        return together.get();
+      LoadedCase loaded = context.data().cases().load(row, context.now());
+      for (JournalEvent act :
+          MemberResponses.completedBy(
+              agreed, context.person(), loaded.caseFile(), loaded.assessment())) {
+        Optional<UpdatedCase> together = appendIfAccepted(row, journal, List.of(event, act));
+        if (together.isPresent()) {
+          return together.get();
+        }
       }
     }
     if (event instanceof CorrectionEvent.Corrected correction

@@ -1,8 +1,10 @@
 package org.candour.domain.journal;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.storage.Stored;
@@ -18,6 +20,7 @@ public sealed interface DecisionEvent extends StepEvent {
    *
    * @param sitting the sitting, if a body decided
    * @param adopts the sequence number of an earlier report without effect that this decision adopts
+   * @param agreedBy the members in favour, if a body decided without a meeting
    */
   @Stored("decision-made")
   record DecisionMade(
@@ -26,10 +29,27 @@ public sealed interface DecisionEvent extends StepEvent {
       String option,
       Map<String, Value> answers,
       Optional<Sitting> sitting,
-      Optional<Long> adopts)
+      Optional<Long> adopts,
+      List<Attendee> agreedBy)
       implements DecisionEvent {
     public DecisionMade {
       answers = Map.copyOf(answers);
+      agreedBy = agreedBy == null ? List.of() : List.copyOf(agreedBy);
+    }
+
+    /** Creates a decision as it is proposed. The engine adds any members who agreed to it. */
+    public DecisionMade(
+        String review,
+        String step,
+        String option,
+        Map<String, Value> answers,
+        Optional<Sitting> sitting,
+        Optional<Long> adopts) {
+      this(review, step, option, answers, sitting, adopts, List.of());
+    }
+
+    public DecisionMade withMembers(List<Attendee> members) {
+      return new DecisionMade(review, step, option, answers, sitting, adopts, members);
     }
 
     @Override
@@ -155,7 +175,8 @@ public sealed interface DecisionEvent extends StepEvent {
     public enum Act {
       ENDORSE,
       EXTEND,
-      SETTLE
+      SETTLE,
+      DECIDE
     }
 
     public Agreed {
@@ -201,6 +222,9 @@ public sealed interface DecisionEvent extends StepEvent {
      */
     public Optional<JournalEvent> agreedEvent() {
       return switch (act) {
+        case DECIDE ->
+            Optional.of(
+                new DecisionMade(review, step, to, answers, Optional.empty(), Optional.empty()));
         case ENDORSE -> Optional.of(new EndorsementGiven(review, step, to, answers));
         case EXTEND -> until.map(day -> new Extended(review, step, to, day, answers));
         case SETTLE ->

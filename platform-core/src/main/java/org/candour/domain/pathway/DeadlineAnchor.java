@@ -23,6 +23,9 @@ public sealed interface DeadlineAnchor {
   /** The completion of a step, by doing, deciding or answering it. */
   record StepMet(String step, String name) implements DeadlineAnchor {}
 
+  /** The request for a return, which has a date of its own for each agency that owes the step. */
+  record Request(String step, String name) implements DeadlineAnchor {}
+
   /** The planned date of a step. */
   record StepPlanned(String step, String name) implements DeadlineAnchor {}
 

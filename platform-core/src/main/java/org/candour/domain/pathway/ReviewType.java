@@ -279,4 +279,14 @@ public record ReviewType(
       return questions.stream().filter(PathwayQuestion::isAsked).toList();
     }
   }
+
+  /** Returns the duties that are completed by sending the request for a step's returns. */
+  public List<Step> requestsFor(String returns) {
+    return steps.stream()
+        .filter(
+            step ->
+                step instanceof Step.Obligation duty
+                    && duty.requests().equals(Optional.of(returns)))
+        .toList();
+  }
 }

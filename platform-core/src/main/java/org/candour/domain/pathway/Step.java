@@ -56,6 +56,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /** Returns every question that can be answered on completion, including replaced ones. */
   List<PathwayQuestion> questions();
 
+  /** Whether the members of the body that owns it are asked to respond, in place of a meeting. */
+  default boolean withoutMeeting() {
+    return false;
+  }
+
   /** Returns the questions that a form may ask. */
   default List<PathwayQuestion> askedQuestions() {
     return questions().stream().filter(PathwayQuestion::isAsked).toList();
@@ -315,6 +320,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       boolean recommends,
       Optional<String> business,
       Optional<Criterion> businessWhen,
+      boolean withoutMeeting,
       StepLabels labels)
       implements Step {
     public Decision {
@@ -348,6 +354,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           recommends,
           Optional.empty(),
           Optional.empty(),
+          false,
           StepLabels.NONE);
     }
 
@@ -393,6 +400,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       List<EndorsementOutcome> outcomes,
       NoResponseRule silence,
       Optional<Integer> returns,
+      boolean withoutMeeting,
       StepLabels labels)
       implements Step {
     public Endorsement {

@@ -83,4 +83,14 @@ public record TimeLimit(
       return by.stream().map(Owner::name).collect(Collectors.joining(" or "));
     }
   }
+
+  /** Returns whether it runs separately for each agency, from the request to that agency. */
+  public boolean countsFromRequest() {
+    for (DeadlineAnchor anchor : shape.anchors()) {
+      if (anchor.parts().anyMatch(DeadlineAnchor.Request.class::isInstance)) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

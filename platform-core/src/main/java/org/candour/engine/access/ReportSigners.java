@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
@@ -25,6 +26,7 @@ import org.candour.engine.validation.Authority;
  *   <li>The signer that the framework names.
  *   <li>The chair of the meeting that decided.
  *   <li>The members who attended that meeting.
+ *   <li>The members who agreed the decision without a meeting.
  *   <li>The owners of the decision, for one that was taken without a recorded meeting.
  * </ol>
  *
@@ -79,6 +81,7 @@ public record ReportSigners(
                 .flatMap(sitting -> sitting.present().stream())
                 .filter(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes())
                 .map(Attendee::person),
+        this::membersWhoAgreed,
         () ->
             decisions()
                 .limit(1)
@@ -101,6 +104,17 @@ public record ReportSigners(
             sequence -> caseFile.journal().stream().filter(entry -> entry.sequence() == sequence))
         .flatMap(entry -> entry.event().basedOnSitting().stream())
         .reduce((earlier, later) -> later);
+  }
+
+  private Stream<PersonId> membersWhoAgreed() {
+    return decisions()
+        .flatMap(step -> step.sequence().flatMap(caseFile.journal()::find).stream())
+        .flatMap(
+            known ->
+                known.event() instanceof DecisionMade made
+                    ? made.agreedBy().stream()
+                    : Stream.empty())
+        .map(Attendee::person);
   }
 
   private Stream<PersonId> holders(Owner owner) {

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -25,19 +26,29 @@ import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
 /**
  * Resolves the anchors of one review, the events that deadlines count from, to their actual or
  * planned times.
+ *
+ * @param request when the agency whose deadlines are being calculated was asked, if it has been
  */
 record AnchorResolver(
     CaseJournalIndex index,
     Facts facts,
     ReviewJournalIndex review,
     WorkingCalendar calendar,
-    Function<String, StepStatus> steps)
+    Function<String, StepStatus> steps,
+    Optional<Anchored> request)
     implements Function<DeadlineAnchor, Optional<Anchored>> {
   private static final Comparator<Anchored> SOONEST =
       Comparator.comparing(anchored -> anchored.when().start());
 
+  AnchorResolver withRequest(Optional<Anchored> asked) {
+    return new AnchorResolver(index, facts, review, calendar, steps, asked);
+  }
+
   @Override
   public Optional<Anchored> apply(DeadlineAnchor anchor) {
+    if (anchor instanceof DeadlineAnchor.Request) {
+      return request;
+    }
     if (anchor instanceof FactDate fact) {
       return facts
           .of(fact.fact())
@@ -64,6 +75,7 @@ record AnchorResolver(
         .journal()
         .active()
         .filter(known -> Disagreement.in(known.event()).isEmpty()) // a proposal sets no date
+        .filter(known -> !(known.event() instanceof DecisionEvent.Agreed))
         .filter(
             known ->
                 known.sequence() == review.opening().sequence()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.FrameworkHistory;
@@ -149,6 +150,14 @@ public final class CaseJournalIndex {
         .filter(entry -> new Facts(entry.getValue()).of(fact).equals(asFacts.of(fact)))
         .findFirst()
         .flatMap(entry -> journal.find(entry.getKey()));
+  }
+
+  /** Returns the entry since which the facts have met a test without a break. */
+  Optional<KnownEntry> metSince(Predicate<Facts> test) {
+    return factsByEntry.descendingKeySet().stream()
+        .takeWhile(sequence -> test.test(factsAt(sequence)))
+        .reduce((later, earlier) -> earlier)
+        .flatMap(journal::find);
   }
 
   public Optional<String> reference() {

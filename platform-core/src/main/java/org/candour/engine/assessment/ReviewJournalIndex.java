@@ -46,6 +46,7 @@ public final class ReviewJournalIndex {
   private final List<Map.Entry<String, KnownEntry>> shared = new ArrayList<>();
   private final Map<String, LocalDate> extensions = new HashMap<>();
   private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
+  private final Map<String, Long> reopenings = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
   private final Map<String, LocalDate> namedOn = new HashMap<>();
 
@@ -155,6 +156,7 @@ public final class ReviewJournalIndex {
         .forEach(left::add);
     shared.forEach(entry -> left.share(entry.getKey(), entry.getValue()));
     left.involved.addAll(involved);
+    left.reopenings.putAll(since);
     return left;
   }
 
@@ -278,6 +280,28 @@ public final class ReviewJournalIndex {
   /** Returns the day on which each agency was first named as involved. */
   public Map<String, LocalDate> namedOn() {
     return namedOn;
+  }
+
+  /** Returns the entries that named an agency as involved. */
+  Stream<KnownEntry> naming(String agency) {
+    return all.stream()
+        .filter(
+            known ->
+                known.event() instanceof AgenciesNamed named && named.agencies().contains(agency));
+  }
+
+  /** Returns the entries in which an agency answered a step. */
+  Stream<KnownEntry> answersOf(String agency, String step) {
+    return of(step).stream()
+        .filter(
+            known ->
+                known.event() instanceof StepDone done
+                    && done.agency().equals(Optional.of(agency)));
+  }
+
+  /** Returns the sequence number of the entry that last {@link #reopened} a step, or 0. */
+  public long reopenedAt(String step) {
+    return reopenings.getOrDefault(step, 0L);
   }
 
   public Set<String> involved() {

@@ -3,6 +3,8 @@ package org.candour.engine.assessment;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,7 @@ record StepDeadlineBuilder(
     TimeLimitCalculator clock,
     ExtensionCalculator extensions,
     LeadTime leadTimes,
+    RequestTimes requests,
     EscalationDeadlines escalationDeadlines,
     Function<Criterion, Finding> evaluator,
     Instant about) {
@@ -49,34 +52,29 @@ record StepDeadlineBuilder(
       if (only.filter(finding -> finding.answer() == Answer.NO).isPresent()) {
         continue;
       }
-      Optional<ExtensionCalculator.ExtendedDate> extended = extensions.to(status.step(), limit);
-      CalculatedLimit calculated =
+      Optional<CalculatedLimit> unknown =
           only.filter(finding -> finding.answer() == Answer.NOT_KNOWN)
-              .map(StepDeadlineBuilder::undetermined)
-              .orElseGet(
-                  () ->
-                      lastAllowed.apply(
-                          clock.calculate(
-                              limit, extended.map(ExtensionCalculator.ExtendedDate::day))));
-      // The anchor may have been corrected since; an extension must never shorten a deadline.
-      Optional<ExtensionCalculator.ExtendedDate> later =
-          extended.filter(
-              extendedDate ->
-                  calculated.closes().map(r -> !extendedDate.day().isBefore(r.day())).orElse(true));
-      for (OwedBy owedBy : owing(status)) {
-        Optional<ExtensionCalculator.ExtendedDate> own =
-            individualDeadline(status.step(), limit, owedBy);
-        StepDeadline due = due(status, limit, calculated, own.or(() -> later), owedBy);
-        all.addAll(expandRecurrence(limit, status, due));
+              .map(StepDeadlineBuilder::undetermined);
+      Function<TimeLimitCalculator, Count> counter =
+          calculator -> count(status.step(), limit, calculator, unknown, lastAllowed);
+      Count common = counter.apply(clock);
+      boolean fromRequest = limit.countsFromRequest();
+      Function<String, Count> ofAgency =
+          agency ->
+              fromRequest ? counter.apply(clock.withRequest(requests.of(status, agency))) : common;
+      if (fromRequest && done(status) && !status.byAgency().isEmpty()) {
+        all.add(ofAllReturns(status, ofAgency));
+      } else {
+        for (OwedBy owedBy : owing(status)) {
+          Count count = owedBy.agency().map(ofAgency).orElse(common);
+          all.addAll(expandRecurrence(count, status, due(status, count, owedBy)));
+        }
       }
       for (String agency : new TreeSet<>(status.closed())) {
-        OwedBy owedBy = new OwedBy(AGENCY + agency, name(agency));
-        Optional<ExtensionCalculator.ExtendedDate> own =
-            individualDeadline(status.step(), limit, owedBy);
         Optional.ofNullable(review.closedReturns(status.step().id()).get(agency))
             .flatMap(
                 closure ->
-                    due(status, limit, calculated, own.or(() -> later), owedBy)
+                    due(status, ofAgency.apply(agency), owedBy(agency))
                         .missedBy(closure.happened()))
             .ifPresent(all::add);
       }
@@ -84,6 +82,67 @@ record StepDeadlineBuilder(
     leadTimes.of(status.step().id(), about).forEach(opening -> all.add(opened(status, opening)));
     escalationDeadlines.of(status).ifPresent(all::add);
     return all;
+  }
+
+  /** A limit as counted for all who owe its step or, from a request, for one agency. */
+  private record Count(
+      TimeLimit limit,
+      TimeLimitCalculator clock,
+      CalculatedLimit calculated,
+      Optional<ExtensionCalculator.ExtendedDate> extended) {}
+
+  private Count count(
+      Step step,
+      TimeLimit limit,
+      TimeLimitCalculator calculator,
+      Optional<CalculatedLimit> unknown,
+      LastAllowedDay lastAllowed) {
+    Optional<ExtensionCalculator.ExtendedDate> extended = extensions.to(step, limit);
+    CalculatedLimit calculated =
+        unknown.orElseGet(
+            () ->
+                lastAllowed.apply(
+                    calculator.calculate(
+                        limit, extended.map(ExtensionCalculator.ExtendedDate::day))));
+    // The anchor may have been corrected since; an extension must never shorten a deadline.
+    return new Count(
+        limit,
+        calculator,
+        calculated,
+        extended.filter(
+            later ->
+                calculated.closes().map(own -> !later.day().isBefore(own.day())).orElse(true)));
+  }
+
+  /**
+   * Returns the one deadline of a completed step whose agencies each had their own: that of a late
+   * return if there was one, and otherwise the last.
+   */
+  private StepDeadline ofAllReturns(StepStatus status, Function<String, Count> counts) {
+    List<StepDeadline> each = new ArrayList<>();
+    for (String agency : new TreeSet<>(status.byAgency().keySet())) {
+      StepStatus answered =
+          review
+              .answersOf(agency, status.step().id())
+              .findFirst()
+              .map(answer -> status.metAt(answer.happened()))
+              .orElse(status);
+      each.add(due(answered, counts.apply(agency), owedBy(agency)));
+    }
+    StepDeadline shown =
+        Collections.max(
+            each,
+            Comparator.comparing((StepDeadline due) -> due.state() == StepDeadline.State.MET_LATE)
+                .thenComparing(StepDeadline.SOONEST));
+    Owner owner = status.step().owner();
+    return new StepDeadline(
+        shown.requirement(),
+        StepDeadline.Party.of(owner.code(), owner.name()),
+        shown.basis(),
+        shown.dueBefore(),
+        shown.message(),
+        shown.state(),
+        shown.met());
   }
 
   /** Returns the days on which the step is always refused. */
@@ -126,10 +185,10 @@ record StepDeadlineBuilder(
         : Stream.concat(step.limits().stream(), back.stream()).toList();
   }
 
-  private List<StepDeadline> expandRecurrence(
-      TimeLimit limit, StepStatus status, StepDeadline due) {
-    return limit.shape() instanceof TimeLimitShape.Again again
-        ? new RecurringDeadlines(review, clock, leadTimes.steps(), about).of(again, status, due)
+  private List<StepDeadline> expandRecurrence(Count count, StepStatus status, StepDeadline due) {
+    return count.limit().shape() instanceof TimeLimitShape.Again again
+        ? new RecurringDeadlines(review, count.clock(), leadTimes.steps(), about)
+            .of(again, status, due)
         : List.of(due);
   }
 
@@ -140,14 +199,22 @@ record StepDeadlineBuilder(
             Optional.of(opening.opens()), Optional.empty(), opening.message(), opening.sequence());
     return due(
         status,
-        opening.limit(),
-        calculated,
-        Optional.empty(),
+        new Count(opening.limit(), clock, calculated, Optional.empty()),
         new OwedBy(owner.code(), owner.name()));
   }
 
   /** The responsible party. */
-  private record OwedBy(String code, String name) {}
+  private record OwedBy(String code, String name) {
+    Optional<String> agency() {
+      return code.startsWith(AGENCY)
+          ? Optional.of(code.substring(AGENCY.length()))
+          : Optional.empty();
+    }
+  }
+
+  private OwedBy owedBy(String agency) {
+    return new OwedBy(AGENCY + agency, name(agency));
+  }
 
   /** A disputed decision is owed by its current escalation level, if that is known. */
   private Owner responsibleParty(StepStatus status) {
@@ -174,7 +241,7 @@ record StepDeadlineBuilder(
     if (open.isEmpty()) {
       return List.of(new OwedBy(owner.code(), owner.name()));
     }
-    return open.stream().map(a -> new OwedBy(AGENCY + a, name(a))).toList();
+    return open.stream().map(this::owedBy).toList();
   }
 
   /** Returns the agency's individual deadline, which overrides the common one. */
@@ -201,12 +268,14 @@ record StepDeadlineBuilder(
         .orElseGet(() -> framework.register().agencyName(agency));
   }
 
-  private StepDeadline due(
-      StepStatus status,
-      TimeLimit limit,
-      CalculatedLimit calculated,
-      Optional<ExtensionCalculator.ExtendedDate> given,
-      OwedBy owedBy) {
+  private StepDeadline due(StepStatus status, Count count, OwedBy owedBy) {
+    TimeLimit limit = count.limit();
+    CalculatedLimit calculated = count.calculated();
+    // No date binds an agency that has yet to be asked.
+    Optional<ExtensionCalculator.ExtendedDate> given =
+        individualDeadline(status.step(), limit, owedBy)
+            .or(count::extended)
+            .filter(date -> calculated.closes().isPresent() || !limit.countsFromRequest());
     Optional<LocalDate> extended = given.map(ExtensionCalculator.ExtendedDate::day);
     Optional<Instant> before =
         extended
@@ -236,7 +305,7 @@ record StepDeadlineBuilder(
             calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
             calculated.barred(),
-            clock.runningClocks(limit.shape())),
+            count.clock().runningClocks(limit.shape())),
         before,
         message,
         state(status, limit, before, isRunning(status, limit, calculated)),

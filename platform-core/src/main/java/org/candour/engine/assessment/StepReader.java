@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -78,13 +79,15 @@ public final class StepReader {
         facts -> {
           TimeLimitCalculator calculator =
               new TimeLimitCalculator(
-                  calendar, new AnchorResolver(index, facts, review, calendar, this::of));
+                  calendar,
+                  new AnchorResolver(index, facts, review, calendar, this::of, Optional.empty()));
           return new StepDeadlineBuilder(
               framework,
               review,
               calculator,
               new ExtensionCalculator(type, review, calculator),
               new LeadTime(type, this::of, calendar),
+              new RequestTimes(type, review, index, this::of, this::evaluate),
               new EscalationDeadlines(review, index.facts(), calendar, about),
               criterion -> evaluate(criterion, facts),
               about);
@@ -174,13 +177,7 @@ public final class StepReader {
    * Whether the request went out: its own step was done or, without one, no earlier step lapsed.
    */
   private boolean wasRequested(Step returns) {
-    List<Step> requests =
-        type.steps().stream()
-            .filter(
-                step ->
-                    step instanceof Step.Obligation duty
-                        && duty.requests().equals(Optional.of(returns.id())))
-            .toList();
+    List<Step> requests = type.requestsFor(returns.id());
     if (!requests.isEmpty()) {
       return requests.stream().anyMatch(request -> of(request.id()).state() == State.MET);
     }
@@ -446,7 +443,7 @@ public final class StepReader {
       return StepStatus.withoutDetails(step, State.NOT_ASKED, forbidden);
     }
     StepPrerequisites.PrerequisiteState prerequisite = prerequisites.to(step);
-    if (prerequisite.closed()) {
+    if (prerequisite.closed() || isForUnneededMeeting(step)) {
       return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
     List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
@@ -473,6 +470,25 @@ public final class StepReader {
           new LazyList<>(() -> withPrerequisites(waits, step, prerequisite.first())));
     }
     return StepStatus.withoutDetails(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
+  }
+
+  /** A decision that needs no meeting needs no booking, papers or minutes, unless one is booked. */
+  private boolean isForUnneededMeeting(Step step) {
+    if (!(step instanceof Step.Obligation duty)) {
+      return false;
+    }
+    return duty.meetingTask()
+        .filter(task -> task.kind() != MeetingTask.Kind.HELD)
+        .map(task -> byId.get(task.decision()))
+        .filter(decision -> decision.withoutMeeting() && !hasMeeting(decision))
+        .isPresent();
+  }
+
+  private boolean hasMeeting(Step decision) {
+    return recorded(decision).filter(status -> status.state() == State.MET).isPresent()
+        ? review.of(decision.id()).stream()
+            .anyMatch(known -> known.event().basedOnSitting().isPresent())
+        : review.firstBooking(decision.id()).isPresent();
   }
 
   private static List<Reason> withPrerequisites(

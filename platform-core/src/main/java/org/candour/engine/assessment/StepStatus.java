@@ -283,6 +283,13 @@ public record StepStatus(
     return history().replacedAt().or(() -> met());
   }
 
+  /**
+   * Whether a body's members respond to it individually. Escalation takes it out of their hands.
+   */
+  public boolean asksMembers() {
+    return step.withoutMeeting() && state() != State.WITH_LADDER && escalation().isEmpty();
+  }
+
   /** Returns whether the step is met or not required. */
   public boolean isDone() {
     return state() == State.MET || state() == State.NOT_ASKED;

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.TimeLimit;
@@ -20,8 +19,7 @@ import org.candour.domain.time.WindowCalculation;
 import org.candour.domain.time.WorkingCalendar;
 
 /** Calculates the deadlines of one review from the events that have occurred. */
-record TimeLimitCalculator(
-    WorkingCalendar calendar, Function<DeadlineAnchor, Optional<Anchored>> anchors) {
+record TimeLimitCalculator(WorkingCalendar calendar, AnchorResolver anchors) {
 
   /** The time of an anchor event, and the sequence number of its entry. */
   record Anchored(EventTime when, long sequence) {}
@@ -45,6 +43,11 @@ record TimeLimitCalculator(
         long anchorSequence) {
       this(opens, closes, Optional.empty(), message, anchorSequence);
     }
+  }
+
+  /** Returns the calculator for an agency that was asked at this time, or has yet to be. */
+  TimeLimitCalculator withRequest(Optional<Anchored> asked) {
+    return new TimeLimitCalculator(calendar, anchors.withRequest(asked));
   }
 
   CalculatedLimit calculate(TimeLimit limit, Optional<LocalDate> set) {
@@ -235,8 +238,7 @@ record TimeLimitCalculator(
   }
 
   private CalculatedLimit notStarted(String description, DeadlineAnchor anchor) {
-    boolean partly =
-        anchors instanceof AnchorResolver anchorResolver && anchorResolver.hasPartialDate(anchor);
+    boolean partly = anchors.hasPartialDate(anchor);
     String message =
         description
             + (partly

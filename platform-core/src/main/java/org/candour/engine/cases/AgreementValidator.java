@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
@@ -14,6 +15,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates one member's agreement to an act of their body. */
@@ -69,6 +71,10 @@ record AgreementValidator(
   private Stream<Owner.OfBody> bodies() {
     Stream<Owner> owners =
         switch (agreement.act()) {
+          case DECIDE ->
+              status.step() instanceof Step.Decision decision && decision.withoutMeeting()
+                  ? Stream.of(decision.owner())
+                  : Stream.empty();
           case ENDORSE ->
               status.step() instanceof Step.Endorsement endorsement
                   ? Stream.of(endorsement.owner())
@@ -93,6 +99,8 @@ record AgreementValidator(
       result.addViolation(Reason.input("until", "Enter the new due date."));
     } else if (event.get() instanceof EndorsementGiven endorsement) {
       EndorsementValidator.checkPreconditions(endorsement, status, context, result);
+    } else if (event.get() instanceof DecisionMade decision) {
+      DecisionValidator.checkPreconditions(decision, status, context, caseFile, result);
     } else if (event.get() instanceof Extended extended) {
       ExtensionValidator.checkPreconditions(extended, status, context, caseFile, result);
     } else {
@@ -102,9 +110,17 @@ record AgreementValidator(
   }
 
   private boolean hasAgreed() {
+    Optional<MemberResponses> responses = context.responses(agreement);
+    if (responses.isPresent() && MemberResponses.isResponse(agreement)) {
+      // Repeating a response can complete the step, for example after an objector has withdrawn.
+      Agreed before = responses.get().latest().get(context.proposal().by().person());
+      return context.proposal().events().size() == 1
+          && before != null
+          && MemberConsensusValidator.isSame(before, agreement);
+    }
     long since =
         switch (agreement.act()) {
-          case ENDORSE -> since(status, context);
+          case DECIDE, ENDORSE -> since(status, context);
           case EXTEND ->
               lastExtended(agreement.review(), agreement.step(), agreement.to(), caseFile);
           case SETTLE -> status.escalationPosition().map(EscalationPosition::sequence).orElse(0L);

@@ -8,6 +8,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.ReviewAgencies;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.ValidationResult;
@@ -167,6 +169,16 @@ record CaseContext(
     if (refusal.isEmpty()) {
       members.get().validate(result);
     }
+  }
+
+  /**
+   * Returns the members' responses, if the event takes its step without a meeting, as the policy
+   * allows.
+   */
+  Optional<MemberResponses> responses(StepEvent event) {
+    return event.basedOnSitting().isPresent()
+        ? Optional.empty()
+        : MemberResponses.of(caseFile, assessment, event);
   }
 
   Optional<ReviewStatus> review(String id, ValidationResult result) {

@@ -51,6 +51,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigrationValidator;
 import org.candour.engine.files.AttachmentValidator;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
@@ -84,7 +85,7 @@ public final class CaseEventValidator {
     if (event instanceof StepDone
         || event instanceof DecisionMade
         || event instanceof EndorsementGiven
-        || (event instanceof Agreed agreed && agreed.act() == Agreed.Act.ENDORSE)
+        || (event instanceof Agreed agreed && MemberResponses.isResponse(agreed))
         || event instanceof NoticeSent) {
       (event instanceof Agreed agreed
               ? Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))
@@ -235,7 +236,7 @@ public final class CaseEventValidator {
         .filter(
             entry ->
                 entry.event() instanceof Agreed agreed
-                    && agreed.act() == Agreed.Act.ENDORSE
+                    && MemberResponses.isResponse(agreed)
                     && step.equals(Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))))
         .map(entry -> entry.metadata().by().person())
         .collect(Collectors.toSet());

@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -55,7 +56,10 @@ public record CaseProposalValidator(
         break;
       }
       ValidationResult result = new ValidationResult(proposal);
-      Map<String, Value> answered = FactsAnswered.in(event, framework.get());
+      // A member's response is checked with its own answers, though only the decision sets facts.
+      JournalEvent answering =
+          event instanceof DecisionEvent.Agreed agreed ? agreed.agreedEvent().orElse(event) : event;
+      Map<String, Value> answered = FactsAnswered.in(answering, framework.get());
       Assessment withKnownFacts = assessment.withFacts(answered);
       CaseContext context =
           new CaseContext(then, withKnownFacts, framework.get(), authority, proposal);
@@ -68,7 +72,11 @@ public record CaseProposalValidator(
       refused.addAll(result.refusals(override));
       JournalEntry entry =
           new EntryFactory(proposal, override, framework.get(), caseFile.calendar())
-              .entry(caseFile.subject(), current.journal(), event, result);
+              .entry(
+                  caseFile.subject(),
+                  current.journal(),
+                  DecisionValidator.withMembers(event, context),
+                  result);
       entries.add(entry);
       current = current.plus(entry);
     }

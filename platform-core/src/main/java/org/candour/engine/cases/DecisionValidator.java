@@ -21,6 +21,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.decisions.BodyDecisionValidator;
 import org.candour.engine.decisions.ChairRules;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -39,6 +40,42 @@ final class DecisionValidator {
   }
 
   private static void validate(
+      DecisionMade decisionMade,
+      StepStatus status,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult result) {
+    Step step = status.step();
+    checkPreconditions(decisionMade, status, context, caseFile, result);
+    Optional<MemberResponses> responses = context.responses(decisionMade);
+    if (responses.isPresent()) {
+      MemberConsensusValidator.validateOutcome(
+          responses.get(), step, decisionMade.option(), context, result);
+    } else if (step.owner() instanceof Owner.OfBody body) {
+      atMeeting(decisionMade.sitting(), step, body, Optional.empty(), context, result);
+    } else {
+      result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+    }
+    recordTestResults(decisionMade.review(), context, result);
+  }
+
+  /** Names the members whose responses make a decision, since their seats may change later. */
+  static JournalEvent withMembers(JournalEvent event, CaseContext context) {
+    if (!(event instanceof DecisionMade decision)
+        || (context.reported() && context.isBusinessUnit())) {
+      return event;
+    }
+    return context
+        .responses(decision)
+        .map(
+            responses ->
+                decision.withMembers(
+                    responses.seating().of(responses.inFavourOf(decision.option()))))
+        .orElse(decision);
+  }
+
+  /** Checks that this decision can be made now, regardless of who makes it. */
+  static void checkPreconditions(
       DecisionMade decisionMade,
       StepStatus status,
       CaseContext context,
@@ -69,12 +106,10 @@ final class DecisionValidator {
         .ifPresent(
             sequence ->
                 validateAdoption(sequence, decisionMade, decisionMade.option(), caseFile, result));
-    if (step.owner() instanceof Owner.OfBody body) {
-      atMeeting(decisionMade.sitting(), step, body, Optional.empty(), context, result);
-    } else {
-      result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+    if (step.withoutMeeting() && decisionMade.sitting().isEmpty()) {
+      result.addViolation(
+          BodyDecisionValidator.businessNotKnown(step, step.rule(), context.assessment().facts()));
     }
-    recordTestResults(decisionMade.review(), context, result);
   }
 
   /** Stores the result of each of the review's criteria tests with the decision. */

@@ -11,6 +11,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -149,7 +150,11 @@ final class EndorsementValidator {
       CaseFile caseFile,
       ValidationResult result) {
     Step step = status.step();
-    if (!(step.owner() instanceof Owner.OfBody body)) {
+    Optional<MemberResponses> responses = context.responses(endorsementGiven);
+    if (responses.isPresent()) {
+      MemberConsensusValidator.validateOutcome(
+          responses.get(), step, endorsementGiven.outcome(), context, result);
+    } else if (!(step.owner() instanceof Owner.OfBody body)) {
       result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
     } else if (endorsementGiven.sitting().isPresent()) {
       DecisionValidator.atMeeting(

@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -58,8 +59,15 @@ final class ExtensionValidator {
       return false;
     }
     requireRunning(status, result);
+    if (limit.get().countsFromRequest() && originalCalculation(extended, status).isEmpty()) {
+      result.addViolation(
+          Reason.integrity(
+                  "until", "No agency has been asked yet, so there is no due date to extend.")
+              .withRemedy("Request the returns first."));
+      return false;
+    }
     if (!(limit.get().shape() instanceof TimeLimitShape.SetByCase)) {
-      requireLaterDate(extended, status, result);
+      requireLaterDate(extended, limit.get(), status, result);
     }
     Optional<Reason> past = checkNotPast(extended, context);
     result.addViolation(past);
@@ -178,7 +186,7 @@ final class ExtensionValidator {
     return status.due().stream()
         .filter(d -> !isCompanionTarget(d, status) && d.rule().id().value().equals(extended.rule()))
         .flatMap(d -> d.calculation().stream())
-        .findFirst();
+        .min(Comparator.comparing(DeadlineCalculation::day));
   }
 
   /** Refuses an extension once the allowed number has been granted. */
@@ -339,13 +347,17 @@ final class ExtensionValidator {
             .anyMatch(l -> l.rule().equals(due.rule()) && !l.target());
   }
 
+  /** Agencies that were asked on different days have different dates, and the first must move. */
   private static void requireLaterDate(
-      Extended extended, StepStatus status, ValidationResult result) {
+      Extended extended, TimeLimit limit, StepStatus status, ValidationResult result) {
     status.due().stream()
         .filter(d -> !isCompanionTarget(d, status) && d.rule().id().value().equals(extended.rule()))
         .flatMap(d -> d.day().stream())
+        .min(
+            limit.countsFromRequest()
+                ? Comparator.<LocalDate>naturalOrder()
+                : Comparator.<LocalDate>reverseOrder())
         .filter(day -> !extended.until().isAfter(day))
-        .findFirst()
         .ifPresent(
             day ->
                 result.addViolation(

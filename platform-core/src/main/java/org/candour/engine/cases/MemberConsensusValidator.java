@@ -1,21 +1,18 @@
 package org.candour.engine.cases;
 
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.body.MeetingMode;
-import org.candour.domain.body.SeatResolver;
-import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Poll;
@@ -28,6 +25,9 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.decisions.QuorumRules;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.MemberResponses;
+import org.candour.engine.participants.MemberSeating;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -36,13 +36,52 @@ import org.candour.engine.validation.ValidationResult;
  *
  * @param members the members who agreed
  * @param rule the rule that assigns the matter to the body
+ * @param responses every response, if the policy asks for them. Those who chose otherwise then
+ *     count as present and voting against
  */
 record MemberConsensusValidator(
     CaseContext context,
     Owner.OfBody body,
     Optional<String> business,
     Set<PersonId> members,
-    Rule rule) {
+    Rule rule,
+    Optional<MemberResponses> responses) {
+  /** Creates a validator that counts only those who agreed. */
+  MemberConsensusValidator(
+      CaseContext context,
+      Owner.OfBody body,
+      Optional<String> business,
+      Set<PersonId> members,
+      Rule rule) {
+    this(context, body, business, members, rule, Optional.empty());
+  }
+
+  /** Validates the outcome of a step for which the policy asks every member to respond. */
+  static void validateOutcome(
+      MemberResponses responses,
+      Step step,
+      String outcome,
+      CaseContext context,
+      ValidationResult result) {
+    Owner.OfBody body = (Owner.OfBody) step.owner();
+    Optional<String> business =
+        step instanceof Step.Decision decision
+            ? decision.businessIn(context.assessment().facts())
+            : Optional.empty();
+    context.checkJointAct(
+        body,
+        step,
+        result,
+        () ->
+            new MemberConsensusValidator(
+                context,
+                body,
+                business,
+                responses.inFavourOf(outcome),
+                step.rule(),
+                Optional.of(responses)));
+  }
+
   void validate(ValidationResult result) {
     Constitution whole = context.framework().bodies().get(body.body());
     if (whole == null) {
@@ -56,12 +95,15 @@ record MemberConsensusValidator(
       result.addViolation(
           of(constitution.quorumRule(), notEnough() + " " + quorum.verdict().message()));
     } else if (quorum.verdict().state() == QuorumVerdict.State.NOT_SET
-        && !allFilledSeatsAgreed(sitting)) {
+        && !responses
+            .map(all -> all.awaited().isEmpty())
+            .orElseGet(() -> allFilledSeatsAgreed(sitting))) {
       result.addViolation(
           of(
               Optional.empty(),
               notEnough()
-                  + " The number of members needed is not set in the policy, so all must agree."));
+                  + " The number of members needed is not set in the policy, so all must "
+                  + (responses.isPresent() ? "respond." : "agree.")));
     } else {
       checkVotes(constitution, sitting, result);
     }
@@ -79,13 +121,32 @@ record MemberConsensusValidator(
                     Optional.empty(),
                     business,
                     context.assessment().facts()));
-    if (votes.state() == VoteVerdict.State.NOT_CARRIED) {
+    boolean unopposed =
+        !members.isEmpty()
+            && sitting.present().stream()
+                .filter(member -> member.terms().votes())
+                .allMatch(member -> members.contains(member.person()));
+    boolean carried =
+        votes.state() == VoteVerdict.State.CARRIED
+            || (votes.state() == VoteVerdict.State.NOT_SET && unopposed);
+    if (!carried) {
       result.addViolation(of(constitution.votingRule(), notEnough() + " " + votes.message()));
     } else {
-      List<String> seats = sitting.present().stream().map(Attendee::shownAs).distinct().toList();
+      List<String> against = seats(sitting, false);
       result.note(
-          Optional.of(rule), "Agreed individually, without a meeting, by: " + Sentence.and(seats));
+          Optional.of(rule),
+          "Agreed individually, without a meeting, by: "
+              + Sentence.and(seats(sitting, true))
+              + (against.isEmpty() ? "" : ". Not agreed by: " + Sentence.and(against)));
     }
+  }
+
+  private List<String> seats(Sitting sitting, boolean inFavour) {
+    return sitting.present().stream()
+        .filter(member -> members.contains(member.person()) == inFavour)
+        .map(Attendee::shownAs)
+        .distinct()
+        .toList();
   }
 
   private String notEnough() {
@@ -112,29 +173,26 @@ record MemberConsensusValidator(
             .allMatch(seat -> seats.contains(Optional.of(seat.getKey())));
   }
 
-  /** Builds a notional sitting of the members who agreed, in the seats they hold for this case. */
+  /** Builds a notional sitting of the members who count, in the seats they hold for this case. */
   private Sitting notionalSitting(Constitution constitution) {
-    LocalDate day = context.authority().day();
-    Appointments appointments = context.authority().appointments();
-    SeatResolver seating =
-        new SeatResolver(context.framework().register(), constitution.body(), appointments);
-    List<Attendee> present = new ArrayList<>();
-    for (PersonId person : members) {
-      seating
-          .of(person, "This person", day, context.assessment().facts())
-          .offers()
-          .forEach(
-              offer ->
-                  present.add(
-                      offer.toAttendee(
-                          appointments.postsOf(person, day),
-                          MeetingMode.IN_ROOM,
-                          offer.seat().name(),
-                          context.framework().register())));
-    }
+    MemberSeating seating =
+        new MemberSeating(
+            context.framework().register(),
+            constitution.body(),
+            context.authority(),
+            context.assessment().facts());
+    Set<PersonId> counted =
+        new HashSet<>(responses.map(all -> all.latest().keySet()).orElse(members));
+    counted.removeAll(AccessRecord.of(context.caseFile().journal()).conflicts().keySet());
+    List<Attendee> present = seating.of(counted);
     List<Vote> votes =
         present.stream()
-            .map(attendee -> new Vote(attendee.person(), attendee.seat().orElse(""), Ballot.AYE))
+            .map(
+                attendee ->
+                    new Vote(
+                        attendee.person(),
+                        attendee.seat().orElse(""),
+                        members.contains(attendee.person()) ? Ballot.AYE : Ballot.NO))
             .toList();
     return new Sitting(
         body.body(),
@@ -146,7 +204,7 @@ record MemberConsensusValidator(
         present,
         votes,
         0,
-        seating.filled(day, context.assessment().facts()),
+        seating.filled(),
         Set.of());
   }
 

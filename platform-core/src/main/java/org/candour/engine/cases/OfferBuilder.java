@@ -118,7 +118,10 @@ record OfferBuilder(
    * some days. A body's decision takes its date from the meeting instead.
    */
   private boolean plansDay(Step step) {
-    boolean atMeeting = step instanceof Step.Decision && step.owner() instanceof Owner.OfBody;
+    boolean atMeeting =
+        step instanceof Step.Decision
+            && step.owner() instanceof Owner.OfBody
+            && !step.withoutMeeting();
     boolean keptOff = false;
     for (TimeLimit limit : step.limits()) {
       keptOff |= excludesDays(limit.shape());

@@ -77,7 +77,8 @@ public record BodyDecisionValidator(
     Constitution constitution = framework.bodies().get(body.body());
     if (constitution != null) {
       chair(constitution, sitting);
-      result.addViolation(kindNotKnown());
+      result.addViolation(
+          decision().flatMap(decision -> businessNotKnown(decision, strictRule(), facts)));
       quorum(constitution.on(business()), sitting);
       agreement(constitution.on(business()), sitting, mustCarry);
     }
@@ -92,13 +93,12 @@ public record BodyDecisionValidator(
   }
 
   /** Quorum and voting depend on the kind of business, so it must be known. */
-  private Optional<Reason> kindNotKnown() {
-    return decision()
-        .flatMap(decision -> decision.whyBusinessUnknown(facts))
+  public static Optional<Reason> businessNotKnown(Step.Decision step, Rule rule, Facts facts) {
+    return step.whyBusinessUnknown(facts)
         .map(
             why ->
                 Reason.of(
-                        strictRule(),
+                        rule.at(Enforcement.REFUSE),
                         "meeting",
                         "The quorum and voting rules for “"
                             + step.name()

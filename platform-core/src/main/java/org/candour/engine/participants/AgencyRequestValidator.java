@@ -136,6 +136,7 @@ public record AgencyRequestValidator(
             .isPresent();
     return inTime
         && status.due().stream()
+            .filter(due -> due.agency().map(asked.agencies()::contains).orElse(true))
             .flatMap(due -> due.calculation().stream())
             .noneMatch(policy -> day.isAfter(policy.day()));
   }

@@ -128,7 +128,7 @@ record MeetingTasks(Journal journal, Facts facts, ReviewStatus review) {
   }
 
   /** Returns when the step's meeting is. One that has already given an answer does not count. */
-  private Optional<EventTime> meeting(StepStatus status) {
+  Optional<EventTime> meeting(StepStatus status) {
     Optional<ReviewStepKey> key =
         Optional.of(new ReviewStepKey(review.review(), status.step().id()));
     return status

@@ -12,6 +12,7 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
@@ -44,7 +46,9 @@ record StepTasks(
       if (status.isDone() || isAtWill(status) || hasNoProgressToReport(status)) {
         continue;
       }
-      if (meetings.isTakenAtMeeting(status)) {
+      if (status.asksMembers() && meetings.meeting(status).isEmpty()) {
+        tasks.addAll(ofMembers(status, meetings));
+      } else if (meetings.isTakenAtMeeting(status)) {
         meetings
             .appointment(status, this::vacancies)
             .or(() -> meetings.of(status))
@@ -54,6 +58,39 @@ record StepTasks(
       }
     }
     return tasks.stream().map(new TaskHistory(caseFile, assessment, review)::applyTo).toList();
+  }
+
+  /** Asks each member to respond. If all have and nothing is decided, the group has to meet. */
+  private List<Task> ofMembers(StepStatus status, MeetingTasks meetings) {
+    if (!ReviewProgress.isActionable(status)) {
+      return List.of();
+    }
+    List<PersonId> awaited =
+        MemberResponses.of(caseFile, assessment, review, status)
+            .map(MemberResponses::awaited)
+            .orElse(List.of());
+    TaskFactory factory = new TaskFactory(review, status);
+    Owner group = status.step().owner();
+    if (awaited.isEmpty()) {
+      return vacancies().vacancyMessage(group.code()).isPresent()
+          ? List.of(
+              factory.task(
+                  Task.Kind.APPOINT_MEMBERS,
+                  TaskOwner.BUSINESS_UNIT,
+                  "Appoint the members of " + group.displayText()))
+          : meetings.of(status).stream().toList();
+    }
+    String part = "a member of " + group.displayText();
+    return awaited.stream()
+        .map(
+            member ->
+                factory
+                    .task(
+                        Task.Kind.APPROVE,
+                        TaskOwner.of(member, part),
+                        "Give your response: " + status.step().name())
+                    .notBefore(from(status)))
+        .toList();
   }
 
   /** Returns the tasks of sending packs, which belong to no stage and are never queued. */
@@ -305,7 +342,8 @@ record StepTasks(
    */
   private Optional<StepStatus> awaitedReturns(Step step) {
     if (step.guard().neededUntil().isEmpty()
-        || step.labels().stage().isEmpty() || StatutoryNotices.of(review.type()).includes(step.id())
+        || step.labels().stage().isEmpty()
+        || StatutoryNotices.of(review.type()).includes(step.id())
         || step.owner() instanceof Owner.ByAgency) {
       return Optional.empty();
     }

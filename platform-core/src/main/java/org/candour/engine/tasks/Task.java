@@ -39,10 +39,10 @@ public record Task(
     BOOK,
     /** Sending a meeting's pack, while the policy has no open duty to do so. */
     SEND_PACK,
-    /** Appointing members to a group that has none, and is booked to take a step. */
+    /** Appointing members to a group that has none, and is due to take a step. */
     APPOINT_MEMBERS,
     DECIDE_AT_MEETING,
-    /** An endorsement, or a decision by one person. */
+    /** An endorsement, a decision by one person, or a member's response for a group. */
     APPROVE,
     PREPARE_REPORT,
     /** Supplying the case details that say whether a step applies. */

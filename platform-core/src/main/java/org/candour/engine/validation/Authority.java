@@ -60,7 +60,8 @@ public record Authority(Optional<Framework> framework, Appointments appointments
         event instanceof EndorsementGiven
             || event instanceof Agreed
             || event instanceof RecordAnswered
-            || ((event instanceof DecisionMade || event instanceof DisagreementSettled)
+            || (((event instanceof DecisionMade made && made.agreedBy().isEmpty())
+                    || event instanceof DisagreementSettled)
                 && event.basedOnSitting().isEmpty());
     return word && !recordedByBusinessUnit(entry, frameworks, appointments);
   }

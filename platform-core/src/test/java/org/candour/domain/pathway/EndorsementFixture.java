@@ -34,6 +34,7 @@ public final class EndorsementFixture {
         outcomes,
         silence,
         Optional.empty(),
+        false,
         StepLabels.NONE);
   }
 }

@@ -24,6 +24,11 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   private static final String NONE = "none";
   private static final String STATUTORY = "closed office days count";
   private static final String NEW_QUESTION = "new question";
+  private static final String REQUEST = "the request";
+
+  /** The default for a new step, whose owner is chosen on the same form. */
+  private static final String REQUEST_OR_REFERRAL = "request or referral";
+
   private static final String MEETING = "next meeting of ";
   private static final String ANY_MEETING = "next meeting in the calendar of ";
   private static final Pattern BY_MEETING =
@@ -43,7 +48,9 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   }
 
   void fill(FormValues values) {
-    Stream.of("within-of", "numbered-of", "every-of", "meeting-after", "answer-at")
+    String start = id.isEmpty() ? REQUEST_OR_REFERRAL : usualStart(step().text("who"));
+    Stream.of("within-of", "numbered-of").forEach(field -> values.put(field, start));
+    Stream.of("every-of", "meeting-after", "answer-at")
         .forEach(field -> values.put(field, "referral"));
     values.put(TYPE, firstLimit(step()).map(limit -> fill(limit, values)).orElse(NONE));
     firstLimit(step())
@@ -103,8 +110,26 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     return new StepOrder(root.at(stepsPath)).stepsExcept(id);
   }
 
+  private static boolean isEachAgency(String owner) {
+    return owner.matches("(each|every) .*");
+  }
+
+  private static String usualStart(String owner) {
+    return isEachAgency(owner) ? REQUEST : "referral";
+  }
+
+  private static String chosenStart(Entries entries, String type) {
+    String chosen = entries.text(type + "-of");
+    return chosen.equals(REQUEST_OR_REFERRAL) ? usualStart(entries.text("who")) : chosen;
+  }
+
   private List<PolicyFormOption> events() {
-    return Stream.of(named("referral"), otherSteps(), named("dates"))
+    List<PolicyFormOption> usual =
+        id.isEmpty()
+            ? PolicyFormOption.listOf(
+                REQUEST_OR_REFERRAL, "The request for an agency return, or else the referral")
+            : List.of();
+    return Stream.of(usual, named("referral", "request"), otherSteps(), named("dates"))
         .flatMap(List::stream)
         .toList();
   }
@@ -192,7 +217,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
                 FormField.text("case", "How is the date agreed? (optional)")),
             FormField.branch(NONE, "No deadline")));
     List<PolicyFormOption> approvers =
-        owners.stream().filter(owner -> !owner.value().matches("(each|every) .*")).toList();
+        owners.stream().filter(owner -> !isEachAgency(owner.value())).toList();
     return List.of(
         FormField.oneOf(TYPE, "When is it due?", types),
         FormField.check(
@@ -206,6 +231,11 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
 
   void apply(Entries entries, PolicyDocument document, PolicyNode step) {
     String type = entries.required(TYPE, "Select when it is due");
+    if (entries.is(type + "-of", REQUEST) && !isEachAgency(entries.text("who"))) {
+      entries.reject(
+          type + "-of",
+          "Select another event. Only a step that each organisation answers has a request");
+    }
     if (type.equals(NONE)) {
       if (entries.changed("extended-by") && !entries.text("extended-by").isEmpty()) {
         entries.reject(TYPE, "Select a deadline, or select “No one” for who can extend it");
@@ -319,7 +349,8 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   }
 
   private static String start(Entries entries, String type) {
-    return entries.required(type + "-of", "Select what the deadline is counted from");
+    entries.required(type + "-of", "Select what the deadline is counted from");
+    return chosenStart(entries, type);
   }
 
   /**
@@ -383,7 +414,12 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     Entries unchecked = new Entries(entries.submission(), new FormValues());
     String type = entries.text(TYPE);
     String from = "“" + BuilderForm.label(events(), entries.text(type + "-of")) + "”";
-    String event = entries.is(type + "-of", "referral") ? "the referral" : from;
+    String event =
+        switch (chosenStart(entries, type)) {
+          case "referral" -> "the referral";
+          case REQUEST -> REQUEST;
+          default -> from;
+        };
     String due =
         switch (type) {
           case "within" -> "within " + unchecked.amount(type) + " of " + event;

@@ -25,6 +25,7 @@ public final class PathwayStepForm extends BuilderForm {
   private static final String APPROVAL = "endorsement";
   private static final String WHO = "who";
   private static final String NEW_WHO = "who-new";
+  private static final String NO_MEETING = "without-meeting";
   private static final String GATE = "gate";
 
   private final PolicyPath stepsPath;
@@ -80,6 +81,7 @@ public final class PathwayStepForm extends BuilderForm {
     values.put("formal-name", step.has("task") ? step.text(currentKind()) : "");
     values.put(WHO, step.text(WHO));
     values.put("who-type", "posts");
+    values.tick(NO_MEETING, step.text("without a meeting").equals("yes"));
     values.putAll(AFTER, StepOrder.links(step, StepOrder.AFTER));
     values.putAll("tells", step.texts("tells"));
     values.put(
@@ -166,6 +168,12 @@ public final class PathwayStepForm extends BuilderForm {
             PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", owners())));
     inputs.add(FormField.text(NEW_WHO, "Name of the role, panel or organisation"));
     inputs.add(FormField.select("who-type", "What is it?", PartyChoices.TYPES));
+    if (offers(DECISION) || offers(APPROVAL)) {
+      inputs.add(
+          FormField.check(
+              NO_MEETING,
+              "The panel or group decides this without a meeting: each member is asked to respond"));
+    }
     return inputs;
   }
 
@@ -237,6 +245,14 @@ public final class PathwayStepForm extends BuilderForm {
           entries.name("formal-name", "Enter the name used in rules and explanations", List.of()));
     }
     changed.set(WHO, owner(entries, document));
+    if (entries.ticked(NO_MEETING)
+        && (kind.equals(TASK) || !document.root().get("bodies").has(changed.text(WHO)))) {
+      entries.reject(
+          NO_MEETING, "Untick this, unless the step is a decision or approval by a panel or group");
+    }
+    if (entries.changed(NO_MEETING)) {
+      changed.set("without a meeting", entries.ticked(NO_MEETING) ? "yes" : "");
+    }
     applyOrder(entries, document, stepId);
     if (id.isEmpty()) {
       source.defineMainRule(entries, document, changed, sentence(entries), "refuse");

@@ -114,6 +114,10 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       Step step = step(action, endorse.step());
       supplyDocuments(action, step, endorse.outcome(), Optional.empty(), endorse.answers());
       Map<String, Value> answers = withDefaultAnswers(step, endorse.outcome(), endorse.answers());
+      if (step.withoutMeeting() && endorse.meeting().isEmpty() && action.happened().isEmpty()) {
+        return new ExampleResponses(run, action)
+            .give(step, review(action), endorse.outcome(), answers);
+      }
       Function<Optional<Sitting>, JournalEvent> given =
           sitting ->
               new DecisionEvent.EndorsementGiven(
@@ -304,6 +308,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     supplyDocuments(action, step, decide.option(), Optional.empty(), decide.answers());
     new ExampleLists(this, action).supplyPlan(step, decide.option(), decide.answers());
     Map<String, Value> answers = withDefaultAnswers(step, decide.option(), decide.answers());
+    if (step.withoutMeeting() && decide.meeting().isEmpty() && action.happened().isEmpty()) {
+      return new ExampleResponses(run, action).give(step, review(action), decide.option(), answers);
+    }
     return atMeeting(
         action,
         decide.meeting(),

@@ -106,6 +106,8 @@ public record ReferenceOptions(PolicyNode root) {
               Stream.of(new PolicyFormOption("every agency", "Every organisation", "")),
               all("tags", "every ", name -> "Each of " + name, "Each organisation separately"));
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
+      case "request" ->
+          Stream.of(new PolicyFormOption("the request", "The request to each organisation", ""));
       case "any agency" -> Stream.of(new PolicyFormOption(kind, "Any of your organisations", ""));
       case "referrer" -> Stream.of(new PolicyFormOption("the referrer", "The referrer", ""));
       case "concepts" -> concepts();

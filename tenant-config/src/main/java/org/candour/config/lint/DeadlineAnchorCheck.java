@@ -49,6 +49,14 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
       Step step,
       TimeLimitShape shape,
       DeadlineAnchor anchor) {
+    if (anchor instanceof DeadlineAnchor.Request) {
+      if (!(step.owner() instanceof Owner.ByAgency)) {
+        return Optional.of("only a step that each agency answers is requested");
+      }
+      return shape instanceof TimeLimitShape.Ahead
+          ? Optional.of("a return cannot be due before it is requested")
+          : Optional.empty();
+    }
     if (anchor instanceof DeadlineAnchor.AnsweredDate answered) {
       return review
               .questions()

@@ -144,17 +144,20 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
 
     private Map<String, End> chained(TimeLimitShape.Within within, Set<String> seen) {
       Map<String, End> all = new HashMap<>();
-      if (within.anchor() instanceof DeadlineAnchor.StepMet met) {
-        review
-            .step(met.step())
-            .ifPresent(
-                s ->
-                    ends(s, seen)
-                        .forEach(
-                            (root, end) ->
-                                all.put(root, end(within, end.day(), end.text() + " and "))));
+      for (Step start : startingSteps(within.anchor())) {
+        ends(start, seen)
+            .forEach((root, end) -> all.put(root, end(within, end.day(), end.text() + " and ")));
       }
       return all;
+    }
+
+    private List<Step> startingSteps(DeadlineAnchor anchor) {
+      if (anchor instanceof DeadlineAnchor.Request request) {
+        return review.requestsFor(request.step());
+      }
+      return anchor instanceof DeadlineAnchor.StepMet met
+          ? review.step(met.step()).stream().toList()
+          : List.of();
     }
 
     private static void merge(Map<String, End> all, String root, End end) {

@@ -14,18 +14,22 @@ import org.candour.domain.pathway.DeadlineAnchor;
 
 /**
  * Parses the event that a time limit counts from: the referral, a date fact, another step of the
- * review, a planned date, a body's next meeting, or the first or last of several.
+ * review, the request for a return, a planned date, a body's next meeting, or the first or last of
+ * several.
  */
 final class AnchorParser {
   static final String REFERRAL = "referral";
+  private static final String REQUEST = "the request";
   private static final String PLANNED = "planned ";
   private static final Pattern MEETING =
       Pattern.compile("next meeting (of|in the calendar of) (\\S+)(?: after (\\S+))?");
 
   private final FrameworkParseContext context;
   private final StepSymbolTable steps;
+  private final String ownStep;
 
-  AnchorParser(FrameworkParseContext context, StepSymbolTable steps) {
+  AnchorParser(FrameworkParseContext context, StepSymbolTable steps, String ownStep) {
+    this.ownStep = ownStep;
     this.context = context;
     this.steps = steps;
   }
@@ -94,6 +98,9 @@ final class AnchorParser {
     if (text.equals(REFERRAL)) {
       return referral();
     }
+    if (text.equals(REQUEST)) {
+      return new DeadlineAnchor.Request(ownStep, "the agency was asked");
+    }
     if (text.startsWith(PLANNED)) {
       return planned(new YamlNode.Text(of.location(), text.substring(PLANNED.length())));
     }
@@ -137,6 +144,7 @@ final class AnchorParser {
       List<String> all = new ArrayList<>(steps.ids());
       all.addAll(context.factIds());
       all.add(REFERRAL);
+      all.add(REQUEST);
       context.names().reportUnresolved("date fact or step", of, Set.copyOf(all));
     }
     return fact

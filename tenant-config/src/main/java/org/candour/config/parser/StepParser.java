@@ -287,7 +287,16 @@ final class StepParser {
         section.flag("recommends", false),
         section.optionalText("business").map(YamlNode.Text::text),
         businessWhen(section),
+        withoutMeeting(section, common.owner()),
         labels.labels(section));
+  }
+
+  private static boolean withoutMeeting(YamlSection section, Owner owner) {
+    boolean allowed = section.flag("without a meeting", false);
+    if (allowed && !(owner instanceof Owner.OfBody)) {
+      section.reportError(Kind.NOT_TOGETHER, "without a meeting", "who: " + owner.name());
+    }
+    return allowed;
   }
 
   /** Parses the condition under which the decision counts as its kind of business. */
@@ -357,6 +366,7 @@ final class StepParser {
         section
             .optionalText("returns")
             .map(text -> KeywordSet.TIMES.of(Optional.of(text), context.frameworkErrors())),
+        withoutMeeting(section, common.owner()),
         labels.labels(section));
   }
 
@@ -410,7 +420,7 @@ final class StepParser {
     return new Common(
         rule,
         guard,
-        new TimeLimitParser(context, steps).limits(section, rule),
+        new TimeLimitParser(context, steps, section.id()).limits(section, rule),
         new OwnerParser(context).responsible(section),
         questions(section, rule, options).stream()
             .map(

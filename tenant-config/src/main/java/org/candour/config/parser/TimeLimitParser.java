@@ -34,11 +34,11 @@ final class TimeLimitParser {
   private final TimeAmountParser amounts;
   private final AnchorParser anchors;
 
-  TimeLimitParser(FrameworkParseContext context, StepSymbolTable steps) {
+  TimeLimitParser(FrameworkParseContext context, StepSymbolTable steps, String ownStep) {
     this.context = context;
     this.steps = steps;
     this.amounts = new TimeAmountParser(context);
-    this.anchors = new AnchorParser(context, steps);
+    this.anchors = new AnchorParser(context, steps, ownStep);
   }
 
   /** Returns the limits, followed by any targets that accompany them. */

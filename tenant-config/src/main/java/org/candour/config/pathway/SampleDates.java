@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.EventTime;
@@ -107,6 +108,8 @@ public final class SampleDates {
   private Optional<LocalDate> day(DeadlineAnchor anchor) {
     if (anchor instanceof DeadlineAnchor.StepMet met) {
       return completed(met.step());
+    } else if (anchor instanceof DeadlineAnchor.Request request) {
+      return review.step(request.step()).flatMap(this::requested);
     } else if (anchor instanceof DeadlineAnchor.StepPlanned planned) {
       return review.step(planned.step()).flatMap(this::due);
     } else if (anchor instanceof DeadlineAnchor.NextMeeting meeting) {
@@ -121,6 +124,16 @@ public final class SampleDates {
     return anchor instanceof DeadlineAnchor.Referral || anchor instanceof DeadlineAnchor.FactDate
         ? Optional.of(referred)
         : Optional.empty();
+  }
+
+  /** Agencies are asked as soon as they can be. */
+  private Optional<LocalDate> requested(Step returns) {
+    return latest(
+        Stream.concat(
+                returns.guard().prerequisites().map(StepGuard.After::step),
+                review.requestsFor(returns.id()).stream().map(Step::id))
+            .map(this::completed)
+            .toList());
   }
 
   private Optional<LocalDate> completed(String id) {

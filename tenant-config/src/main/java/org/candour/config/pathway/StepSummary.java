@@ -199,6 +199,8 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   private String event(DeadlineAnchor anchor) {
     if (anchor instanceof DeadlineAnchor.Referral) {
       return "the referral";
+    } else if (anchor instanceof DeadlineAnchor.Request) {
+      return "the request";
     } else if (anchor instanceof DeadlineAnchor.StepMet met) {
       return quoted(met.step());
     } else if (anchor instanceof DeadlineAnchor.StepPlanned planned) {

@@ -352,6 +352,14 @@ final class StepChapterBuilder {
     } else {
       throw new IllegalStateException("nothing is said of " + step.getClass());
     }
+    if (step.withoutMeeting()) {
+      clauses
+          .forKey("without a meeting")
+          .addStatement(
+              rule,
+              "Responsibility",
+              "No meeting is needed. Each member is asked to respond, and the group’s quorum and way of deciding apply to those who do.");
+    }
   }
 
   private String duty(String owner) {

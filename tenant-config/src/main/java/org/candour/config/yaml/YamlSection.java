@@ -225,7 +225,7 @@ public final class YamlSection {
     return text.text().equals("yes");
   }
 
-  /** Whether this section, or any within it, has one of these keys. */
+  /** Whether this section, or any within it, has one of these words as a key or a value. */
   public boolean hasAnywhere(List<String> sought) {
     return hasAnywhere(keys, sought);
   }
@@ -236,6 +236,9 @@ public final class YamlSection {
           .anyMatch(
               entry ->
                   sought.contains(entry.getKey()) || hasAnywhere(entry.getValue().value(), sought));
+    }
+    if (node instanceof YamlNode.Text text) {
+      return sought.contains(text.text());
     }
     return node instanceof YamlNode.Items list
         && list.items().stream().anyMatch(item -> hasAnywhere(item, sought));

@@ -89,7 +89,7 @@ class BuilderFormTest {
       value = {
         "deadline: meeting; meeting: safeguarding-partners; By the first meeting of the Safeguarding partners after the referral",
         "deadline: answer; answer: new question; By the date given for “Date agreed”",
-        "deadline: numbered; numbered: day 7; 7 working days after the referral",
+        "deadline: numbered; numbered: day 7; 7 working days after the request",
         "deadline: ahead; ahead-of: decision; 2 working days before the planned date of “Record the decision”",
         "deadline: case; case: As agreed; Set for each case",
         "deadline: none; within: 5; Not set"

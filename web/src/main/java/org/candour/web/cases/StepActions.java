@@ -117,11 +117,12 @@ public record StepActions(CaseView view, ReviewStatus review, StepStatus status)
   }
 
   /**
-   * A body decides at its meeting, but its members can still agree individually to settle a
-   * disagreement.
+   * Unless the policy says otherwise, a body decides at its meeting, but its members can still
+   * agree individually to settle a disagreement.
    */
   private boolean isAtMeeting(Offer offer) {
-    return (offer.act() == Act.DECIDE
+    return !status.asksMembers()
+        && (offer.act() == Act.DECIDE
             || (offer.act() == Act.SETTLE_DISAGREEMENT && view.caller().canManageMeetings()))
         && status
             .takenBy(view.assessment().facts())

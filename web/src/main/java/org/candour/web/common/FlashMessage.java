@@ -27,6 +27,7 @@ public enum FlashMessage {
   SENT_BEFORE(
       "You have already sent this referral today, so we have not created a second case. To refer a different case, change at least one answer."),
   RECORDED("Your changes have been recorded."),
+  RESPONSE_RECORDED("Your response has been recorded. The group has not decided yet."),
   NOT_COUNTED(
       "This is saved in the history, but it does not complete the task because it broke a rule. The history says which. Record it again once that is put right."),
   MATTER_OPENED("It has been added to the register."),

@@ -81,6 +81,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
       new ApiVersionFallbacks(
           Map.<Object, Fallback>ofEntries(
               Map.entry(DecisionEvent.Agreed.class, fallbackTo(AccessEvent.DeclarationsMade.class)),
+              Map.entry(
+                  DecisionEvent.Agreed.Act.DECIDE,
+                  new Fallback(DECEMBER_31, DecisionEvent.Agreed.Act.SETTLE)),
               Map.entry(AccessEvent.AnswerAgreed.class, fallbackTo(AccessEvent.AccessAsked.class)),
               Map.entry(
                   CorrectionEvent.RecordAnswered.class,

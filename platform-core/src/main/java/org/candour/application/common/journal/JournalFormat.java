@@ -33,6 +33,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.SealedTypes;
 import org.candour.application.common.command.StoredNames;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
@@ -133,6 +134,7 @@ public final class JournalFormat {
             .addMixIn(Sitting.class, SittingMixin.class)
             .addMixIn(PublicationEvent.ReleasePrepared.class, ThemesMixin.class)
             .addMixIn(PublicationCommand.PrepareRelease.class, PrepareReleaseMixin.class)
+            .addMixIn(DecisionEvent.DecisionMade.class, DecisionMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
@@ -216,6 +218,12 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Long> notice();
+  }
+
+  /** Omits an empty list of members, to match entries written before the field existed. */
+  interface DecisionMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<Attendee> agreedBy();
   }
 
   /** Omits a missing subject, to match notes written before the field existed. */

@@ -162,6 +162,7 @@ final class WaitingItems {
                 .thenComparing(item -> item.review().reference())
                 .thenComparing(item -> item.task().review()))
         .flatMap(item -> decision(item.review(), item.task()).stream())
+        .distinct()
         .toList();
   }
 

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -87,6 +88,15 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
                     add.accept(agency, chaired ? "Chaired the meeting" : "Attended the meeting"));
       }
     }
+    steps.stream()
+        .flatMap(step -> record.answers().completion(step).stream())
+        .flatMap(
+            known ->
+                known.event() instanceof DecisionMade made
+                    ? made.agreedBy().stream()
+                    : Stream.empty())
+        .flatMap(member -> member.agency().stream())
+        .forEach(agency -> add.accept(agency, "Agreed the decision"));
     // An agency that attended but sent nothing is listed once, with both facts.
     contributed.forEach(
         (agency, ways) -> {

@@ -108,6 +108,16 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
     if (meeting.isPresent()) {
       return members(meeting.get(), List.of());
     }
+    if (entry.event() instanceof DecisionEvent.DecisionMade made && !made.agreedBy().isEmpty()) {
+      return made.agreedBy().stream()
+          .map(
+              member ->
+                  List.of(
+                      record.personName(member.person()),
+                      role(member),
+                      member.agency().map(record::agencyName).orElse("")))
+          .toList();
+    }
     EntryMetadata metadata = entry.entry().metadata();
     return isDecidedByAuthor(step, entry)
         ? List.of(List.of(record.personName(metadata.by().person()), metadata.by().capacity(), ""))

@@ -144,7 +144,11 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   private boolean isDecidedByBody(String type) {
     return request().caller().framework().pathway(type).stream()
         .flatMap(pathway -> pathway.steps().stream())
-        .anyMatch(step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
+        .anyMatch(
+            step ->
+                step instanceof Step.Decision
+                    && step.owner() instanceof Owner.OfBody
+                    && !step.withoutMeeting());
   }
 
   private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {

@@ -18,6 +18,7 @@ import org.candour.web.people.organisations.OrganisationFields;
  *
  * @param step the id of the step that agencies answer; empty if the review asks them for nothing
  * @param dueDate the policy's due date; empty if it has none
+ * @param timeAllowed how long agencies have, if that counts from the request
  * @param waitsFor what has to happen before the request can go out
  * @param asked the names of the agencies that have been asked already
  * @param returnQuestions what the agencies will be asked
@@ -32,6 +33,7 @@ public record AgencyRequestPage(
     String cancelUrl,
     String step,
     String dueDate,
+    String timeAllowed,
     List<String> waitsFor,
     List<String> guidance,
     List<String> asked,
@@ -59,6 +61,7 @@ public record AgencyRequestPage(
         CaseHeader.url(view.caller(), view.reference()),
         target.stepId(),
         target.dueDate().map(LondonTime::format).orElse(""),
+        target.timeAllowed(),
         target.waitsFor(),
         target.guidance(),
         target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),

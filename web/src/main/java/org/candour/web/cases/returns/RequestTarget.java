@@ -6,13 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
@@ -87,9 +92,13 @@ record RequestTarget(
         .toList();
   }
 
-  /** Returns the policy's due date, ignoring any agency's own. */
+  /**
+   * Returns the policy's due date, ignoring any agency's own. One that counts from an earlier
+   * request does not apply to this one.
+   */
   Optional<LocalDate> dueDate() {
     return step.stream()
+        .filter(status -> timeAllowed().isEmpty())
         .flatMap(status -> status.due().stream())
         .filter(due -> !due.target() && due.calculation().isPresent())
         .flatMap(
@@ -103,7 +112,7 @@ record RequestTarget(
    * late.
    */
   boolean takesDueDate() {
-    if (dueDate().isPresent()) {
+    if (dueDate().isPresent() || !timeAllowed().isEmpty()) {
       return national.isPresent();
     }
     return step.stream()
@@ -120,5 +129,31 @@ record RequestTarget(
             .flatMap(status -> status.waitsFor().stream())
             .map(Reason::message)
             .toList();
+  }
+
+  /** Describes the step's time limits if one counts from the request; otherwise empty. */
+  String timeAllowed() {
+    List<TimeLimit> limits =
+        step.stream()
+            .flatMap(status -> status.step().limits().stream())
+            .filter(limit -> !limit.target() && limit.shape().hasDeadline())
+            .toList();
+    return limits.stream().anyMatch(TimeLimit::countsFromRequest)
+        ? limits.stream().map(this::describe).collect(Collectors.joining(" "))
+        : "";
+  }
+
+  private String describe(TimeLimit limit) {
+    String sentence =
+        limit.shape() instanceof TimeLimitShape.Within within
+                && within.anchor() instanceof DeadlineAnchor.Request
+            ? "Each return is due " + within.limit().since("the request to that agency") + "."
+            : limit
+                .shape()
+                .describe(id -> review.type().step(id).map(Step::name).orElse(id))
+                .line();
+    return limit.onlyWhen().isPresent()
+        ? "In some cases, " + Sentence.uncapitalise(sentence)
+        : sentence;
   }
 }

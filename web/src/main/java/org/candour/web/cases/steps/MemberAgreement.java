@@ -14,6 +14,7 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.MemberResponses;
 
 /** Handles an action that belongs to a body, to which its members agree individually. */
 record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatus status) {
@@ -25,6 +26,7 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
   private List<Owner> bodies() {
     List<Owner> owners =
         switch (act) {
+          case DECIDE -> status.asksMembers() ? List.of(status.step().owner()) : List.of();
           case ENDORSE -> List.of(status.step().owner());
           case EXTEND ->
               status.step().limits().stream()
@@ -42,6 +44,7 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
       String to, Optional<LocalDate> until, Optional<String> reason, Map<String, Value> answers) {
     Agreed.Act agreedAct =
         switch (act) {
+          case DECIDE -> Agreed.Act.DECIDE;
           case ENDORSE -> Agreed.Act.ENDORSE;
           case EXTEND -> Agreed.Act.EXTEND;
           default -> Agreed.Act.SETTLE;
@@ -60,7 +63,12 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
         "This is for "
             + bodies().get(0).displayText()
             + " to decide. Each member responds here, and the decision takes effect when enough members agree. The business unit can record a decision that has already been made.");
+    if (act != Act.EXTEND && !status.step().askedQuestions().isEmpty()) {
+      sentences.add("The decision is recorded with the answers of the last member to agree to it.");
+    }
+    long since = MemberResponses.lastOutcome(view.history(), target.review(), status.step());
     view.history().stream()
+        .filter(entry -> entry.sequence() > since)
         .filter(
             entry ->
                 entry.event() instanceof Agreed agreed

@@ -1,6 +1,8 @@
 package org.candour.web.cases.steps;
 
+import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.web.common.FlashMessage;
@@ -17,6 +19,11 @@ final class RecordedMessage {
             .filter(entry -> entry.sequence() > known && !entry.effective())
             .flatMap(entry -> entry.verdict().marks().stream())
             .anyMatch(flag -> flag.kind() == EntryFlag.Kind.BREACH);
+    List<JournalEntry> added =
+        after.history().stream().filter(entry -> entry.sequence() > known).toList();
+    if (!breach && added.size() == 1 && added.get(0).event() instanceof DecisionEvent.Agreed) {
+      return FlashMessage.RESPONSE_RECORDED;
+    }
     return breach ? FlashMessage.NOT_COUNTED : FlashMessage.RECORDED;
   }
 }

@@ -15,8 +15,11 @@ import org.candour.application.cases.returns.Respondents;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.config.BundledFrameworks;
 import org.candour.domain.body.Organisation;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -198,5 +201,27 @@ class RequestPagesTest {
     assertThat(done.lines())
         .extracting(RequestConfirmation.Line::text)
         .containsExactly("The hospital: Priya Nair, 01632 960 412.");
+  }
+
+  @Test
+  void give_the_time_allowed_if_it_counts_from_the_request() {
+    Framework dudley = BundledFrameworks.framework(new PartnershipId("dudley"));
+    CaseView view =
+        CasePageFixture.of(dudley, dudley.pathway("child-rapid-review").orElseThrow())
+            .orElseThrow()
+            .advance()
+            .view();
+    RequestTarget target =
+        RequestTarget.of(view, view.assessment().reviews().get(0), "scoping-returned");
+    AgencyRequestForm form =
+        new AgencyRequestForm(target, view.assessment().facts(), FormData.empty());
+
+    assertThat(
+            TestPageRenderer.page(
+                "returns/ask.vm",
+                CaseHeader.subpage(view, "Request"),
+                AgencyRequestPage.of(view, form, List.of(), true, List.of())))
+        .contains("Each return is due 5 working days after the request to that agency.")
+        .doesNotContain("Returns are due on");
   }
 }
