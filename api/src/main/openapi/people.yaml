@@ -501,7 +501,11 @@ components:
       properties:
         name: { type: string, maxLength: 120 }
         region: { type: string, description: The region whose bank holidays apply. }
-        template: { type: string, description: The template for the first policy version. }
+        template:
+          type: string
+          description: >-
+            What the first policy version covers: `children`, `adults`, `domestic-abuse`, `children-and-adults-only`,
+            `children-and-domestic-abuse`, `adults-and-domestic-abuse`, or `children-and-adults` for all three.
         person: { type: string, maxLength: 120, description: The name of the first administrator. }
         agency: { type: string, description: "The administrator's agency, as an id in the template." }
         post: { type: string, description: "The administrator's post, as an id in the template." }

@@ -1114,6 +1114,11 @@ reviews:
             when: { none of: [{ all of: [{ fact: in-area }, { fact: adult-abuse, is: [known, suspected] }, { any of: [{ all of: [{ fact: adult-died }, { fact: working-concern }] }, { all of: [{ none of: [{ fact: adult-died }] }, { fact: adult-abuse-serious }] }] }] }] }
         if they disagree: not set
         asks:
+          in-area: {}
+          adult-died: {}
+          working-concern: {}
+          adult-abuse-serious: {}
+          adult-abuse: {}
           reasons: { name: What are the reasons for your decision?, takes: text, rule: DU-I-04 }
           why-discretionary:
             name: The case does not meet the criteria. What could be learned from a review?

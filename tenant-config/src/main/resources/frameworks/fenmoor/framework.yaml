@@ -326,6 +326,7 @@ reviews:
           no-review: { name: No review, counts as: no-further-action }
         if they disagree: committee-dispute
         event: the Case Committee decided
+        asks: { died: {}, lasting-harm: {} }
       harm-findings:
         decision: What the Harm Panel finds
         who: harm-panel

@@ -1775,6 +1775,9 @@ reviews:
           learning-complete: { name: The rapid review has captured all the learning, counts as: learning-complete }
         if they disagree: threshold
         asks:
+          died: {}
+          rough-sleeping: {}
+          place: {}
           reasons:
             name: What are the reasons for the panel's recommendation?
             takes: text

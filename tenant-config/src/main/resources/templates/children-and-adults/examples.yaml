@@ -141,6 +141,16 @@ examples:
       - { name: An adult who is alive and was seriously harmed, facts: { died: no, seriously-harmed: yes }, then: { tests: { NA-A-01: yes }, options: { decision: [adult-review] } } }
       - { name: Without concern about how agencies worked together, facts: { working-together: no }, then: { tests: { NA-A-01: no }, options: { decision: [adult-review, none] } } }
 
+  board-answers-the-criteria:
+    name: The Board's answers to the criteria count, not the referrer's
+    rules: [NA-A-01]
+    review: adult-review
+    facts: { born: 1950-01-01, incident-on: 2026-09-03, abuse: suspected, died: yes, care-needs: yes, working-together: yes }
+    given: [{ at: 2026-09-07 10:00, by: police-force, refer: adult-review }]
+    rows:
+      - { name: The Board has no concern about joint working, when: { decide: decision, option: none, answers: { working-together: no }, present: [adults-board/local-authority, adults-board/health, adults-board/police] }, then: { tests: { NA-A-01: no }, steps: { decision: met } } }
+      - { name: The Board finds that the criteria are met, when: { decide: decision, option: none, answers: { working-together: yes }, present: [adults-board/local-authority, adults-board/health, adults-board/police] }, then: { refused: [NA-A-01] } }
+
   adult-review-begun:
     name: The target is six months from the decision
     rules: [NA-A-07, NA-A-09]
@@ -160,6 +170,14 @@ examples:
     facts: { born: 1980-01-01, incident-on: 2026-09-03, died: yes, close-person: yes }
     when: { at: 2026-09-07 10:00, by: police-force, refer: domestic-abuse-review }
     then: { tests: { NA-D-01: yes }, due: { NA-D-07: 2026-10-07 }, steps: { scoping: open, decision: waits } }
+
+  partnership-answers-the-criteria:
+    name: The community safety partnership's answer to the criteria counts, not the referrer's
+    rules: [NA-D-01]
+    from: domestic-abuse-death
+    given: [{ at: 2026-09-16, do: scoping }]
+    when: { decide: decision, option: none, answers: { close-person: no }, present: [community-safety/local-authority, community-safety/health, community-safety/police] }
+    then: { tests: { NA-D-01: no }, steps: { decision: met } }
 
   full-review:
     name: The report is quality assured before it is published

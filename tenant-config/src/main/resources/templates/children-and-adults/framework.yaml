@@ -1,4 +1,4 @@
-# The national core for children, adults and domestic abuse deaths: what the law and national guidance require of every partnership in England, as at 18 December 2026.
+# The national core: what the law and national guidance require of every partnership in England, as at 18 December 2026.
 # Local choices are marked "not set". Where a source was not checked in full, the rule warns instead of refusing, and
 # states its assumption.
 
@@ -705,6 +705,11 @@ reviews:
         if they disagree: not set
         set by case: The law does not set a deadline. The partnership sets its own.
         asks:
+          care-needs: { rule: NA-A-01, newly required: yes }
+          working-together: { rule: NA-A-01, newly required: yes }
+          died: { rule: NA-A-01, newly required: yes }
+          seriously-harmed: { rule: NA-A-01, newly required: yes }
+          abuse: { rule: NA-A-01, newly required: yes }
           reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-A-01 }
       reviewer-appointed:
         duty: Reviewer appointed
@@ -942,6 +947,7 @@ reviews:
             within: 1 month
             of: referral
         asks:
+          close-person: { rule: NA-D-01, newly required: yes }
           reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-D-05 }
       home-office-told:
         duty: Home Office notified of the decision

@@ -1,19 +1,12 @@
 package org.candour.config;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
 import org.candour.domain.framework.Framework;
@@ -29,9 +22,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * same two names, to recognise a partnership that still uses it and to supply its examples.
  */
 public final class BundledFrameworks {
-  private static final String FOLDER = "/frameworks/";
-  private static final String FRAMEWORK = "framework.yaml";
-  private static final String EXAMPLES = "examples.yaml";
+  private static final BundledFolder ROOT = new BundledFolder("/frameworks");
 
   private static final Map<Map.Entry<PartnershipId, Integer>, Framework> PARSED =
       new ConcurrentHashMap<>();
@@ -40,7 +31,7 @@ public final class BundledFrameworks {
 
   /** Returns the partnerships that have a bundled framework. */
   public static List<PartnershipId> partnerships() {
-    return new String(bytes("shipped.txt"), StandardCharsets.UTF_8)
+    return new String(ROOT.bytes("shipped.txt"), StandardCharsets.UTF_8)
         .lines()
         .filter(line -> !line.isBlank())
         .map(PartnershipId::new)
@@ -52,16 +43,12 @@ public final class BundledFrameworks {
    * partnerships, so it cannot be opened.
    */
   public static PartnershipId example() {
-    return new PartnershipId(new String(bytes("example.txt"), StandardCharsets.UTF_8).strip());
+    return new PartnershipId(new String(ROOT.bytes("example.txt"), StandardCharsets.UTF_8).strip());
   }
 
   /** Returns the newest version number of a bundled framework. */
   public static int newestVersion(PartnershipId partnership) {
-    int version = 1;
-    while (exists(archive(partnership, version))) {
-      version++;
-    }
-    return version;
+    return folder(partnership).newestVersion();
   }
 
   /** Returns the published text of the newest version. */
@@ -71,7 +58,8 @@ public final class BundledFrameworks {
 
   /** Returns the text of one version. Published versions never change. */
   public static byte[] text(PartnershipId partnership, int version) {
-    return read(partnership, version, FRAMEWORK)
+    return folder(partnership)
+        .read(version, BundledFolder.FRAMEWORK)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
@@ -119,9 +107,7 @@ public final class BundledFrameworks {
 
   /** Returns the text of a version's {@code examples.yaml}, or an empty string if there is none. */
   public static String examplesText(PartnershipId partnership, int version) {
-    return read(partnership, version, EXAMPLES)
-        .map(text -> new String(text, StandardCharsets.UTF_8))
-        .orElse("");
+    return folder(partnership).text(version, BundledFolder.EXAMPLES).orElse("");
   }
 
   /** Returns all bundled frameworks, in listed order. */
@@ -131,53 +117,13 @@ public final class BundledFrameworks {
     return Collections.unmodifiableMap(all);
   }
 
-  /** Reads one file of a version: from its archive if it is superseded, else from the folder. */
-  private static Optional<byte[]> read(PartnershipId partnership, int version, String file) {
-    String archive = archive(partnership, version);
-    if (exists(archive)) {
-      return unzip(bytes(archive), file);
-    }
-    String current = partnership.value() + "/" + file;
-    return version == newestVersion(partnership) && exists(current)
-        ? Optional.of(bytes(current))
-        : Optional.empty();
-  }
-
-  private static String archive(PartnershipId partnership, int version) {
-    return partnership.value() + "/archive/" + version + ".zip";
-  }
-
-  private static Optional<byte[]> unzip(byte[] archive, String file) {
-    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        if (entry.getName().equals(file)) {
-          return Optional.of(zip.readAllBytes());
-        }
-      }
-      return Optional.empty();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static boolean exists(String name) {
-    return BundledFrameworks.class.getResource(FOLDER + name) != null;
+  private static BundledFolder folder(PartnershipId partnership) {
+    return new BundledFolder(ROOT.path() + "/" + partnership.value());
   }
 
   private static String errorText(FrameworkReadResult reading) {
     return reading.frameworkErrors().stream()
         .map(FrameworkError::describe)
         .collect(Collectors.joining("\n"));
-  }
-
-  private static byte[] bytes(String name) {
-    try (InputStream in = BundledFrameworks.class.getResourceAsStream(FOLDER + name)) {
-      if (in == null) {
-        throw new IllegalArgumentException("No shipped framework has a file " + name);
-      }
-      return in.readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

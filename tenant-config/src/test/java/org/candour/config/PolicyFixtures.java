@@ -16,7 +16,7 @@ public final class PolicyFixtures {
   }
 
   public static PolicyText template(String id) {
-    return in("/templates/" + id);
+    return TemplateCatalogue.current(id);
   }
 
   private static PolicyText in(String folder) {

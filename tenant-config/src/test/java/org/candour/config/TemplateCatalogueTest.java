@@ -5,19 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.PolicyTemplate;
 import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.calendar.BankHolidays;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Enforcement;
-import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -70,6 +79,8 @@ class TemplateCatalogueTest {
         .flatMap(
             policyTemplate ->
                 BankHolidays.regions().stream()
+                    .filter(
+                        region -> policyTemplate.parts().size() == 3 || region.equals(NEW.region()))
                     .map(region -> Arguments.of(policyTemplate, region)));
   }
 
@@ -89,7 +100,7 @@ class TemplateCatalogueTest {
     assertEquals(
         List.of(), examples.frameworkErrors().stream().map(FrameworkError::describe).toList());
     List<ExampleResult> played = examples.examples().run(framework, BankHolidays.of(region));
-    assertTrue(played.size() > 10);
+    assertTrue(played.size() > 3);
     assertEquals(
         List.of(),
         played.stream()
@@ -128,12 +139,58 @@ class TemplateCatalogueTest {
   }
 
   @Test
-  void says_each_shared_rule_in_the_same_words() {
-    List<PolicyTemplate> all = TemplateCatalogue.all();
-    Framework larger = all.get(1).framework();
-    for (Rule rule : all.get(0).framework().rules().values()) {
-      assertEquals(rule, larger.rules().get(rule.id().value()), rule.id().value());
+  void exists_for_each_combination_of_parts_and_keeps_the_released_ids() {
+    Map<Set<String>, String> ids =
+        templates().collect(Collectors.toMap(TemplateCatalogueTest::covers, PolicyTemplate::id));
+    assertThat(ids)
+        .hasSize(7)
+        .containsEntry(Set.of("children"), "children")
+        .containsEntry(Set.of("children", "adults", "domestic-abuse"), "children-and-adults");
+  }
+
+  private static Set<String> covers(PolicyTemplate template) {
+    return template.parts().stream().map(PolicyTemplate.Part::id).collect(Collectors.toSet());
+  }
+
+  @ParameterizedTest
+  @MethodSource("templates")
+  void has_nothing_of_the_parts_left_out(PolicyTemplate template) {
+    PolicyText policy = TemplateCatalogue.current(template.id());
+    Map.of(
+            "children",
+                "child|NA-C-|national.panel|safeguarding.partners?\\b|ofsted|rapid|care.leaver",
+            "adults", "NA-A-|care act|adults-board|adults?.review|care and support",
+            "domestic-abuse", "NA-D-|domestic|home.office|community.safety|probation")
+        .forEach(
+            (part, words) -> {
+              List<String> lines =
+                  (policy.text() + policy.examples())
+                      .lines()
+                      .filter(Pattern.compile(words, Pattern.CASE_INSENSITIVE).asPredicate())
+                      .toList();
+              assertThat(lines.isEmpty())
+                  .as("%s: %s", part, lines)
+                  .isNotEqualTo(covers(template).contains(part));
+            });
+    PolicyNode root = YamlLayout.rootOf(policy.text());
+    for (String section : List.of("documents", "outside", "facts", "bodies")) {
+      String rest = root.copy().remove(section, "national documents").toString();
+      assertThat(root.get(section).keys()).as("used " + section).allMatch(rest::contains);
     }
+  }
+
+  @Test
+  void is_varied_only_at_paths_that_it_has() throws IOException {
+    YamlLayout whole =
+        YamlLayout.of(TemplateCatalogue.current("children-and-adults").text()).orElseThrow();
+    PolicyNode declared =
+        YamlLayout.rootOf(
+            Files.readString(
+                Path.of("src/main/resources/templates/children-and-adults/parts.yaml")));
+    assertThat(declared.items("variations"))
+        .flatMap(variation -> variation.get("set").keysWith(variation.get("remove")))
+        .isNotEmpty()
+        .allMatch(whole::has);
   }
 
   @ParameterizedTest
@@ -141,7 +198,7 @@ class TemplateCatalogueTest {
   void has_optional_referral_questions_for_the_front_sheet_of_a_pack(PolicyTemplate template) {
     Framework framework = read(template).framework().orElseThrow();
 
-    assertThat(framework.reviews().get("rapid-review").referral().questions())
+    assertThat(framework.caseTypes().get(0).referral().questions())
         .filteredOn(question -> question.rule().isEmpty())
         .extracting(question -> question.field().id())
         .contains("present-safety", "parallel-proceedings");

@@ -1,5 +1,6 @@
 package org.candour.deploy.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,6 +42,7 @@ import org.candour.application.people.admin.TenantAdminService;
 import org.candour.application.people.admin.TenantSummary;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -175,6 +178,28 @@ class OperatorTest {
         List.of("name", "region", "template", "person"),
         ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
             .reasons().stream().map(reason -> reason.field().orElse("")).toList());
+  }
+
+  @Test
+  void opens_a_partnership_with_the_parts_chosen_and_refuses_any_other_choice() {
+    assertThat(List.of(covering(), covering("adults", "pets")))
+        .flatMap(request -> ((Outcome.Refused<?>) service(NOW).open(request)).reasons())
+        .map(reason -> reason.field().orElseThrow())
+        .containsExactly("covers", "covers");
+
+    PartnershipId opened =
+        done(service(NOW).open(covering("domestic-abuse", "adults"))).partnership();
+
+    String text =
+        own.store().inTransaction(tx -> tx.partnerships().frameworks(opened).get(0).text().utf8());
+    assertThat(text)
+        .contains("of the template adults-and-domestic-abuse.")
+        .doesNotContain("rapid-review");
+  }
+
+  private static NewPartnership covering(String... parts) {
+    return new NewPartnership(
+        "Partshire", "england-and-wales", "", Set.of(parts), called("").first());
   }
 
   @Test

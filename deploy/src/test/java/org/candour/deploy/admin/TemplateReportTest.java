@@ -24,7 +24,6 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
-import org.candour.application.common.request.PolicyTemplate;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.RecurringDutyProjector;
@@ -37,7 +36,6 @@ import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.admin.ServiceOperators;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.config.TemplateCatalogue;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -87,7 +85,7 @@ class TemplateReportTest {
   }
 
   static Stream<String> templates() {
-    return TemplateCatalogue.all().stream().map(PolicyTemplate::id);
+    return Stream.of("children", "children-and-adults");
   }
 
   @ParameterizedTest

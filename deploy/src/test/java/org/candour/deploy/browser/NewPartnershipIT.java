@@ -32,7 +32,7 @@ class NewPartnershipIT extends BrowserTest {
     fill(robin.page(), "name", name, fields);
     fill(robin.page(), "person", "Jo Hartley", fields);
     for (Map.Entry<String, String> field :
-        Map.of("region", "england-and-wales", "template", "children", "agency", "council")
+        Map.of("region", "england-and-wales", "covers", "children", "agency", "council")
             .entrySet()) {
       Locator choice =
           robin

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.PeopleCommand;
@@ -37,6 +39,7 @@ final class Cast {
   private final Services services;
   private final Framework framework;
   private final Map<PersonId, Role> roles = new LinkedHashMap<>();
+  private final Set<Map.Entry<PersonId, String>> conflicts = new HashSet<>();
   private final PersonId manager;
   private int appointed;
 
@@ -189,6 +192,14 @@ final class Cast {
 
   private void execute(PeopleCommand command) {
     Attempts.submit(options -> services.casework().people().execute(manager(), command, options));
+  }
+
+  void noteConflict(PersonId person, String reference) {
+    conflicts.add(Map.entry(person, reference));
+  }
+
+  boolean hasConflict(PersonId person, String reference) {
+    return conflicts.contains(Map.entry(person, reference));
   }
 
   List<String> agencies() {

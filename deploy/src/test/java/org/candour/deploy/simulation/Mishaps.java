@@ -175,6 +175,7 @@ record Mishaps(World world, CaseState state) {
                               state.reference(),
                               new AccessCommand.DeclareConflict(contact, Answers.TEXT),
                               options));
+              world.cast().noteConflict(contact, state.reference());
               return contact + " declares a conflict of interest";
             });
   }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.TemplateParameters;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -16,11 +17,15 @@ record Policy(String id, boolean template) {
   private static final LocalDate EARLIEST_START = LocalDate.of(2026, 6, 10);
 
   static List<Policy> all() {
+    Stream<String> templates =
+        TestScope.WHOLE
+            ? Stream.of("children", "children-and-adults", "adults")
+            : Stream.of("children", "children-and-adults");
     return Stream.concat(
             InstallationFixture.TEXTS.bundled().keySet().stream()
                 .sorted()
                 .map(id -> new Policy(id, false)),
-            Stream.of("children", "children-and-adults").map(id -> new Policy(id, true)))
+            templates.map(id -> new Policy(id, true)))
         .toList();
   }
 

@@ -294,7 +294,10 @@ final class Simulation {
     TenantUser user =
         action.state().waits() ? world.cast().manager() : ActionWork.ownerOf(world, action);
     note(played, user.person() + ": " + action.action());
-    if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
+    if (world.cast().hasConflict(user.person(), played.reference)) {
+      // The action is hidden from its owner, so the business unit reports on it.
+      user = world.cast().manager();
+    } else if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
       throw new AssertionError("The action is not on its owner's list.");
     }
     result(ActionWork.advance(world, played.plot, user, played.reference, action));

@@ -114,9 +114,7 @@ record DraftCommandHandler(DraftQueries queries) {
     OutdatedPolicy outdated =
         OutdatedPolicy.of(queries).orElseThrow(() -> RollbackException.refused(notOffered));
     BundledUpdate update =
-        queries
-            .texts()
-            .bundledUpdate(queries.partnership(), outdated.bundledVersion(), outdated.policy());
+        queries.texts().bundledUpdate(queries.partnership(), outdated.origin(), outdated.policy());
     if (update.version() != bundledVersion) {
       throw RollbackException.refused(notOffered);
     }

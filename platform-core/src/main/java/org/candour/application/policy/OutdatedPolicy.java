@@ -3,8 +3,10 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.common.request.PolicyOrigin;
 import org.candour.application.common.store.PartnershipRepository;
 import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.common.store.policy.PolicyText;
 
 /**
@@ -12,9 +14,8 @@ import org.candour.application.common.store.policy.PolicyText;
  * The latest may still be waiting for its day: an update based on the one in force would undo it.
  *
  * @param version the partnership's own number for it
- * @param bundledVersion the bundled version that it derives from
  */
-record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
+record OutdatedPolicy(int version, PolicyText policy, PolicyOrigin origin) {
   static Optional<OutdatedPolicy> of(DraftQueries queries) {
     PartnershipRepository partnerships = queries.request().tx().partnerships();
     Set<Integer> withdrawn = partnerships.withdrawn(queries.partnership());
@@ -26,12 +27,23 @@ record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
     List<String> texts = latestFirst.stream().map(stored -> stored.text().utf8()).toList();
     return queries
         .texts()
-        .outdatedBundledVersion(queries.partnership(), texts)
+        .outdatedOrigin(queries.partnership(), texts, () -> opening(queries))
         .map(
-            bundledVersion -> {
+            origin -> {
               StoredFramework latest = latestFirst.get(0);
-              return new OutdatedPolicy(
-                  latest.version(), queries.withExamples(latest), bundledVersion);
+              return new OutdatedPolicy(latest.version(), queries.withExamples(latest), origin);
             });
+  }
+
+  /**
+   * The first version is the template exactly as the release that opened the partnership had it.
+   */
+  private static Optional<PolicyOrigin.TemplateCopy> opening(DraftQueries queries) {
+    return queries
+        .request()
+        .tx()
+        .repository(ProvisioningRepository.class)
+        .template(queries.partnership())
+        .flatMap(id -> queries.published(1).map(first -> new PolicyOrigin.TemplateCopy(id, first)));
   }
 }

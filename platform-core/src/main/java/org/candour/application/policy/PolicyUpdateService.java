@@ -42,7 +42,7 @@ public record PolicyUpdateService(QueryRunner queries) {
             outdated -> {
               PolicyText current = outdated.policy();
               BundledUpdate update =
-                  texts.bundledUpdate(user.partnership(), outdated.bundledVersion(), current);
+                  texts.bundledUpdate(user.partnership(), outdated.origin(), current);
               return new Offer(
                   outdated.version(),
                   current,

@@ -1,10 +1,14 @@
 package org.candour.engine.assessment;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
@@ -15,6 +19,34 @@ public record DecisionOptions(Facts facts) {
 
   public List<Offer.Choice> of(Step.Decision decision) {
     return decision.options().stream().map(option -> choice(decision, option)).toList();
+  }
+
+  /**
+   * Lists the options before the decision's own questions are answered. Those answers replace the
+   * facts.
+   */
+  public List<Offer.Choice> beforeAnswers(Step.Decision decision) {
+    Optional<String> note = Optional.of("Whether the policy allows this depends on your answers.");
+    return decision.options().stream()
+        .map(
+            option ->
+                dependsOnAnswers(decision, option)
+                    ? new Offer.Choice(option.id(), option.label(), List.of(), note)
+                    : choice(decision, option))
+        .toList();
+  }
+
+  private boolean dependsOnAnswers(Step.Decision decision, DecisionOption option) {
+    if (option.onlyWhen().isEmpty() || onlyWarns(decision, option)) {
+      return false;
+    }
+    Criterion condition = option.onlyWhen().get();
+    Map<String, Value> unanswered = new HashMap<>();
+    decision.questions().stream()
+        .filter(question -> question.applies(option.id(), facts))
+        .forEach(question -> unanswered.put(question.field().id(), new Value.NotKnown()));
+    return condition.factIds().anyMatch(unanswered::containsKey)
+        && condition.evaluate(facts.with(unanswered)).answer() == Answer.NOT_KNOWN;
   }
 
   /** Returns an option as it is offered in this case. */

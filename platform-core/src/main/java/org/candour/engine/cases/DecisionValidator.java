@@ -95,11 +95,11 @@ final class DecisionValidator {
     validateOption(decisionMade.option(), step, context, result);
     new StepItemsValidator(context, caseFile, result)
         .validate(decisionMade.review(), step, decisionMade.option());
-    ReferralValidator.AnswerSetValidator.validate(
-        step.questions(),
+    ReferralValidator.AnswerSetValidator.validateDecision(
+        step,
         decisionMade.option(),
         DissentValidator.validate(decisionMade, result),
-        context.assessment().facts(),
+        context,
         result);
     decisionMade
         .adopts()

@@ -158,7 +158,8 @@ record OfferBuilder(
     if (decision.owner() instanceof Owner.OfBody) {
       offers.add(meeting(status, decision.name()));
     }
-    offers.add(offer(Act.DECIDE, status, label, new DecisionOptions(facts).of(decision)));
+    offers.add(
+        offer(Act.DECIDE, status, label, new DecisionOptions(facts).beforeAnswers(decision)));
     if (decision.escalationPath().isPresent()) {
       offers.add(
           offer(
@@ -273,7 +274,7 @@ record OfferBuilder(
                     .map(owner -> ": with " + owner.name())
                     .orElse(": decision maker not yet known"),
             recipient.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
-            new DecisionOptions(facts).of(decision),
+            new DecisionOptions(facts).beforeAnswers(decision),
             applicableQuestions(decision)));
   }
 

@@ -1,11 +1,14 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
@@ -13,6 +16,7 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
 import org.candour.domain.time.LondonTime;
@@ -156,6 +160,32 @@ public final class ReferralValidator {
   /** Validates the answers to one set of questions. */
   static final class AnswerSetValidator {
     private AnswerSetValidator() {}
+
+    /** Released clients send a decision without the criteria that it newly asks again. */
+    static void validateDecision(
+        Step.Decision step,
+        String option,
+        Map<String, Value> answers,
+        CaseContext context,
+        ValidationResult result) {
+      Facts facts = context.assessment().facts();
+      List<PathwayQuestion> others = new ArrayList<>();
+      for (PathwayQuestion question : step.questions()) {
+        String id = question.field().id();
+        boolean omittedCriterion =
+            question.newlyRequired()
+                && context.framework().facts().containsKey(id)
+                && !answers.containsKey(id);
+        if (!omittedCriterion) {
+          others.add(question);
+        } else if (question.concerns(option, facts)) {
+          question
+              .validate(answers)
+              .ifPresent(reason -> result.addNewestRequirement(reason, Gaps.without(question)));
+        }
+      }
+      validate(others, option, answers, facts, result);
+    }
 
     static void validate(
         java.util.List<PathwayQuestion> questions,

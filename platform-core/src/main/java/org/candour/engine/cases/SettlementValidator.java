@@ -41,12 +41,8 @@ record SettlementValidator(
     context.checkTiming(status, result);
     context.checkNotBlocked(settlement.review(), status, settlement.option(), result);
     DecisionValidator.validateOption(settlement.option(), step, context, result);
-    ReferralValidator.AnswerSetValidator.validate(
-        step.questions(),
-        settlement.option(),
-        DissentValidator.validate(settlement, result),
-        context.assessment().facts(),
-        result);
+    ReferralValidator.AnswerSetValidator.validateDecision(
+        step, settlement.option(), DissentValidator.validate(settlement, result), context, result);
     settlement
         .adopts()
         .ifPresent(

@@ -59,6 +59,11 @@ public final class YamlLayout {
     return of(yaml).map(layout -> layout.root.value());
   }
 
+  /** Returns a copy of a whole document, which is missing if the document is invalid. */
+  public static PolicyNode rootOf(String yaml) {
+    return PolicyNode.of(valueOf(yaml).orElse(null));
+  }
+
   public boolean has(String path) {
     return all.containsKey(path);
   }

@@ -70,6 +70,8 @@ final class FixSuggestions {
       case DROPPED_WHEN_CLOSED ->
           "Add “even when closed: yes”, or name the outcomes that it follows in “after”.";
       case NOTHING_FOLLOWS -> "Add a step that follows it, or add “counts as”.";
+      case REFERRER_DECIDES ->
+          "Add the same case details to the decision’s questions, so that those who decide answer them.";
       case NEVER_ASKED -> "Ask for it in the referral or in a step.";
       case WRONG_MEANING -> "Choose another kind of information, or another type of answer.";
       case MEANING_TWICE -> "Choose another kind of information for one of them, or ask only one.";

@@ -130,6 +130,7 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     NOTHING_FOLLOWS(Category.WARNING),
     DROPPED_WHEN_CLOSED(Category.WARNING),
     NEVER_ASKED(Category.WARNING),
+    REFERRER_DECIDES(Category.WARNING),
     NEVER_TABLED(Category.WARNING),
     NO_KIND_OF_REVIEW(Category.WARNING),
     NO_MEANING(Category.WARNING),

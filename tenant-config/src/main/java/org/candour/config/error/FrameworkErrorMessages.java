@@ -93,6 +93,8 @@ final class FrameworkErrorMessages {
               + "” and it does not say what it counts as, unlike other options of “"
               + b
               + "”.";
+      case REFERRER_DECIDES ->
+          "The referrer can rule out “" + a + "”, because only the referral asks " + b + ".";
       case NEVER_ASKED -> "No question asks for “" + a + "”, but " + b + " depends on it.";
       case WRONG_MEANING -> "“" + a + "” cannot be “" + b + "”, which needs " + c + ".";
       case MEANING_TWICE ->

@@ -1,9 +1,12 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.config.UploadContext;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
@@ -18,24 +21,40 @@ import org.candour.config.tree.PolicyPath;
  * @param kept the text of the rules preserved in this way
  * @param named the new validation errors, which show where the section is still referenced
  * @param notes the comments on its lines, which are removed with it
+ * @param dependants the other sections that exist only for it, and are removed too
  */
 public record PolicySectionRemoval(
     String text,
     List<YamlEdit> edits,
     List<String> kept,
     List<FrameworkError> named,
-    List<String> notes) {
+    List<String> notes,
+    List<PolicyPath> dependants) {
 
   public PolicySectionRemoval {
     edits = List.copyOf(edits);
     kept = List.copyOf(kept);
     named = List.copyOf(named);
     notes = List.copyOf(notes);
+    dependants = List.copyOf(dependants);
   }
 
   /** Computes the removal of the section at a path. */
   public static PolicySectionRemoval of(EditablePolicy policy, String at) {
-    List<PolicyPath> removedPaths = InlineTimeLimit.paths(policy, PolicyPath.of(at));
+    Optional<ReviewDependants> review =
+        ReviewDependants.reviewAt(PolicyPath.of(at)).map(id -> new ReviewDependants(policy, id));
+    List<PolicyPath> dependants =
+        review.stream().flatMap(found -> found.sections().stream()).map(PolicyNode::path).toList();
+    List<PolicyPath> removedPaths =
+        new ArrayList<>(InlineTimeLimit.paths(policy, PolicyPath.of(at)));
+    if (review.isPresent()) {
+      removedPaths.addAll(dependants);
+      removedPaths.addAll(review.get().mentions());
+      removedPaths.addAll(
+          examplesOf(policy.yaml(), at, dependants).map(ExampleRemoval::paths).orElse(List.of()));
+      // Last first, so that list indexes stay valid.
+      removedPaths.sort(Comparator.<PolicyPath>comparingInt(policy.paths()::indexOf).reversed());
+    }
     List<PolicyNode> orphans =
         removedPaths.stream()
             .flatMap(path -> policy.at(path).descendants())
@@ -56,9 +75,25 @@ public record PolicySectionRemoval(
         edits,
         orphans.stream().map(ruleKeys -> String.valueOf(ruleKeys.get("says"))).toList(),
         ParsedDraft.of(without, UploadContext.unknown()).frameworkErrors().stream()
-            .filter(frameworkError -> before.stream().noneMatch(old -> same(old, frameworkError)))
+            .filter(error -> before.stream().noneMatch(old -> same(old, error)))
+            .filter(error -> before.isEmpty() || concerns(error, policy, removedPaths))
             .toList(),
-        removedPaths.stream().flatMap(path -> notes(policy, path.text()).stream()).toList());
+        removedPaths.stream().flatMap(path -> notes(policy, path.text()).stream()).toList(),
+        dependants);
+  }
+
+  /** Returns the removal of the examples that go with the section at a path, if any do. */
+  public Optional<ExampleRemoval> examplesOf(String examples, String at) {
+    return examplesOf(examples, at, dependants);
+  }
+
+  private static Optional<ExampleRemoval> examplesOf(
+      String yaml, String at, List<PolicyPath> dependants) {
+    return ExampleRemoval.ofSections(
+        yaml,
+        ReviewDependants.reviewAt(PolicyPath.of(at)).isEmpty()
+            ? List.of()
+            : Stream.concat(Stream.of(PolicyPath.of(at)), dependants.stream()).toList());
   }
 
   /** Returns the edits that keep a section's rule for the other sections that use it. */
@@ -83,9 +118,29 @@ public record PolicySectionRemoval(
         .toList();
   }
 
-  private static boolean same(FrameworkError frameworkError, FrameworkError other) {
-    return frameworkError.kind() == other.kind()
-        && frameworkError.arguments().equals(other.arguments());
+  /** The suggestions for a missing id change with every removal, so they are not compared. */
+  private static boolean same(FrameworkError error, FrameworkError other) {
+    return error.kind() == other.kind()
+        && place(error).equals(place(other))
+        && error.arguments().stream()
+            .limit(2)
+            .toList()
+            .equals(other.arguments().stream().limit(2).toList());
+  }
+
+  private static PolicyPath place(FrameworkError error) {
+    return PolicyPath.of(error.location().path()).withoutIndexes();
+  }
+
+  /**
+   * Errors hide later checks, so removing a faulty section can reveal faults that it did not cause.
+   */
+  private static boolean concerns(
+      FrameworkError error, EditablePolicy policy, List<PolicyPath> removed) {
+    return error.kind() == FrameworkError.Kind.DANGLING
+        && removed.stream()
+            .flatMap(path -> policy.at(path).descendants())
+            .anyMatch(node -> node.key().equals(error.arguments().get(1)));
   }
 
   private static boolean isUsedOutside(

@@ -38,6 +38,7 @@ public final class SemanticChecks {
           new DuplicateNameCheck(),
           new DeadEndOptionCheck(),
           new UnaskedFactCheck(),
+          new ReferrerDecidesCheck(),
           new UnwinnableVoteCheck(),
           new UnknownBusinessCheck(),
           new UnfillableSeatCheck(),

@@ -1,15 +1,19 @@
 package org.candour.config.published;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.request.BundledUpdate;
+import org.candour.application.common.request.PolicyOrigin;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.TemplateCatalogue;
+import org.candour.config.edit.ExampleRemoval;
+import org.candour.config.edit.OriginMarker;
 import org.candour.config.edit.ReleaseMetadata;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlLayout;
@@ -17,79 +21,86 @@ import org.candour.config.form.RuleNumberCollisionResolver;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
- * Applies a newer bundled version to a partnership's policy by a three-way merge.
- *
- * <p>The base of the merge is the bundled version that the policy derives from. That is known from
- * the text alone, so it survives export, restore and editing in a file: either a published version
- * is a bundled text, or it begins with a comment that names the update it includes.
+ * Applies the newest bundled framework or template to a partnership's policy, by a three-way merge
+ * from its {@linkplain PolicyOrigins origin}. Where both changed the same part, the partnership's
+ * value stays.
  */
 final class BundledUpdates {
-  private static final Pattern MARKER =
-      Pattern.compile("(?m)^# Includes bundled version ([0-9]{1,6})\\.\\R?");
-
   private BundledUpdates() {}
 
-  /** The bundled version that the latest traceable text derives from, unless it is the newest. */
-  static Optional<Integer> outdatedVersion(PartnershipId partnership, List<String> latestFirst) {
-    if (!BundledFrameworks.partnerships().contains(partnership)) {
-      return Optional.empty();
+  static BundledUpdate apply(PartnershipId partnership, PolicyOrigin origin, PolicyText own) {
+    if (origin.template().isEmpty()) {
+      return apply(partnership, origin.version(), own);
     }
-    int newest = BundledFrameworks.newestVersion(partnership);
-    return latestFirst.stream()
-        .flatMap(text -> marker(text).or(() -> identicalVersion(partnership, text)).stream())
-        .findFirst()
-        .filter(version -> version >= 1 && version < newest);
+    PolicyOrigin.TemplateCopy template = origin.template().get();
+    TemplateUpdate update = new TemplateUpdate(partnership, template, own);
+    int newest = TemplateCatalogue.newestEdition();
+    return merge(
+        update.base(),
+        own,
+        update.newest(),
+        new OriginMarker(newest, Optional.of(template.id())),
+        IntStream.rangeClosed(origin.version() + 1, newest)
+            .mapToObj(TemplateCatalogue::changes)
+            .toList());
   }
 
-  private static Optional<Integer> identicalVersion(PartnershipId partnership, String text) {
-    String content = ReleaseMetadata.strip(text);
-    return IntStream.iterate(BundledFrameworks.newestVersion(partnership), v -> v >= 1, v -> v - 1)
-        .boxed()
-        .filter(version -> ReleaseMetadata.strip(text(partnership, version)).equals(content))
-        .findFirst();
-  }
-
-  /** Where both changed the same part, the partnership's value stays. */
   static BundledUpdate apply(PartnershipId partnership, int since, PolicyText own) {
     int newest = BundledFrameworks.newestVersion(partnership);
+    return merge(
+        texts(partnership, since),
+        own,
+        texts(partnership, newest),
+        new OriginMarker(newest, Optional.empty()),
+        IntStream.rangeClosed(since + 1, newest).mapToObj(v -> note(partnership, v)).toList());
+  }
+
+  private static BundledUpdate merge(
+      PolicyText origin,
+      PolicyText own,
+      PolicyText newest,
+      OriginMarker marker,
+      List<String> notes) {
     // The number, date and summary are set on sending for approval, so they are no part of this.
-    String base = DraftPolicies.resetReleaseMetadata(text(partnership, since), own.text());
-    String bundled = DraftPolicies.resetReleaseMetadata(text(partnership, newest), own.text());
-    String ownText = withMarker(own.text(), Optional.empty());
+    String base = DraftPolicies.resetReleaseMetadata(OriginMarker.strip(origin.text()), own.text());
+    String bundled =
+        DraftPolicies.resetReleaseMetadata(OriginMarker.strip(newest.text()), own.text());
+    String ownText = OriginMarker.strip(own.text());
     boolean unchanged = ReleaseMetadata.strip(base).equals(ReleaseMetadata.strip(ownText));
 
     RuleNumberCollisionResolver numbers =
         RuleNumberCollisionResolver.of(base, ownText, bundled, List.of());
+    AlignedRules aligned =
+        AlignedRules.of(base, unchanged ? base : ownText, numbers.applyToPolicy(bundled));
     ThreeWayMerge policy =
-        ThreeWayMerge.of(base, unchanged ? base : ownText, numbers.applyToPolicy(bundled));
+        UnfitChanges.leaveOut(
+            ThreeWayMerge.of(aligned.base(), aligned.own(), aligned.bundled()), ownText);
+
+    Set<String> absent = reviews(bundled);
+    absent.removeAll(reviews(policy.text()));
     ThreeWayMerge examples =
         ThreeWayMerge.of(
-            BundledFrameworks.examplesText(partnership, since),
+            ExampleRemoval.withoutReviews(origin.examples(), absent),
             own.examples(),
-            numbers.applyToExamples(BundledFrameworks.examplesText(partnership, newest)));
+            ExampleRemoval.withoutReviews(numbers.applyToExamples(newest.examples()), absent));
     return new BundledUpdate(
-        newest,
-        IntStream.rangeClosed(since + 1, newest).mapToObj(v -> note(partnership, v)).toList(),
-        bundled,
-        new PolicyText(withMarker(policy.text(), Optional.of(newest)), examples.text()),
+        marker.version(),
+        notes,
+        aligned.bundled(),
+        new PolicyText(marker.applyTo(policy.text()), examples.text()),
         Stream.concat(policy.conflicts().stream(), examples.conflicts().stream())
             .map(YamlPolicyTexts::conflict)
             .toList());
   }
 
-  /** Carries a change of the marker through a merge, which otherwise ignores comments. */
-  static String mergeMarker(String base, String mine, String merged) {
-    return marker(mine).equals(marker(base)) ? merged : withMarker(merged, marker(mine));
+  private static Set<String> reviews(String text) {
+    return new HashSet<>(
+        YamlLayout.of(text).map(layout -> layout.node("reviews").keys()).orElse(List.of()));
   }
 
-  private static Optional<Integer> marker(String text) {
-    Matcher marker = MARKER.matcher(text);
-    return marker.find() ? Optional.of(Integer.valueOf(marker.group(1))) : Optional.empty();
-  }
-
-  private static String withMarker(String text, Optional<Integer> version) {
-    return version.map(number -> "# Includes bundled version " + number + ".\n").orElse("")
-        + MARKER.matcher(text).replaceAll("");
+  private static PolicyText texts(PartnershipId partnership, int version) {
+    return new PolicyText(
+        text(partnership, version), BundledFrameworks.examplesText(partnership, version));
   }
 
   private static String note(PartnershipId partnership, int version) {
@@ -99,7 +110,7 @@ final class BundledUpdates {
         .toString();
   }
 
-  private static String text(PartnershipId partnership, int version) {
+  static String text(PartnershipId partnership, int version) {
     return new String(BundledFrameworks.text(partnership, version), StandardCharsets.UTF_8);
   }
 }

@@ -8,10 +8,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.BundledUpdate;
+import org.candour.application.common.request.PolicyOrigin;
 import org.candour.application.common.request.PolicyTemplate;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.request.TemplateParameters;
@@ -25,6 +27,7 @@ import org.candour.config.NormalisedDocument;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.UploadContext;
 import org.candour.config.calendar.BankHolidays;
+import org.candour.config.edit.OriginMarker;
 import org.candour.config.edit.ReleaseMetadata;
 import org.candour.config.edit.TextDistance;
 import org.candour.config.edit.ThreeWayMerge;
@@ -67,13 +70,16 @@ public class YamlPolicyTexts implements PolicyTextService {
   }
 
   @Override
-  public Optional<Integer> outdatedBundledVersion(
-      PartnershipId partnership, List<String> published) {
-    return BundledUpdates.outdatedVersion(partnership, published);
+  public Optional<PolicyOrigin> outdatedOrigin(
+      PartnershipId partnership,
+      List<String> published,
+      Supplier<Optional<PolicyOrigin.TemplateCopy>> opening) {
+    return PolicyOrigins.outdated(partnership, published, opening);
   }
 
   @Override
-  public BundledUpdate bundledUpdate(PartnershipId partnership, int since, PolicyText policy) {
+  public BundledUpdate bundledUpdate(
+      PartnershipId partnership, PolicyOrigin since, PolicyText policy) {
     return BundledUpdates.apply(partnership, since, policy);
   }
 
@@ -150,7 +156,7 @@ public class YamlPolicyTexts implements PolicyTextService {
       text = conflict.applyMineTo(text);
     }
     return new Merged(
-        BundledUpdates.mergeMarker(base, mine, text),
+        OriginMarker.merge(base, mine, text),
         merge.conflicts().stream().map(YamlPolicyTexts::conflict).toList());
   }
 

@@ -1,6 +1,7 @@
 package org.candour.config.repair;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
@@ -19,6 +21,7 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * A group of examples that cannot run, because they refer to the same missing item or have a
@@ -63,6 +66,9 @@ public record BrokenExampleGroup(
     if (!bodies.isEmpty()) {
       YamlLayout.of(yaml).ifPresent(layout -> places.putAll(ofBodies(layout, bodies)));
     }
+    Map<String, List<String>> ofReviews = ofRemovedReviews(errors, yaml);
+    places.values().forEach(paths -> paths.removeIf(at -> ofReviews.containsKey(example(at))));
+    places.values().removeIf(Set::isEmpty);
     Map<String, List<String>> gone = new LinkedHashMap<>();
     places.forEach((key, paths) -> paths.forEach(at -> gone.putIfAbsent(example(at), key)));
     errors.stream()
@@ -71,7 +77,7 @@ public record BrokenExampleGroup(
     Map<List<String>, List<FrameworkError>> groups = new LinkedHashMap<>();
     places.keySet().forEach(key -> groups.put(key, new ArrayList<>()));
     for (FrameworkError error : errors) {
-      List<String> key = groupKey(error, gone);
+      List<String> key = ofReviews.getOrDefault(example(at(error)), groupKey(error, gone));
       groups.computeIfAbsent(key, groupKey -> new ArrayList<>()).add(error);
       if (!kind(error).equals(RULE) || key.get(0).equals(RULE)) {
         places.computeIfAbsent(key, groupKey -> new LinkedHashSet<>()).add(at(error));
@@ -87,6 +93,24 @@ public record BrokenExampleGroup(
                     List.copyOf(places.getOrDefault(e.getKey(), Set.of()))))
         .sorted((group, other) -> other.places().size() - group.places().size())
         .toList();
+  }
+
+  /** Whatever else is missing from an example of a removed type of review is put down to that. */
+  private static Map<String, List<String>> ofRemovedReviews(
+      List<FrameworkError> errors, String yaml) {
+    Map<String, List<String>> keys = new HashMap<>();
+    errors.stream()
+        .filter(error -> error.kind() == Kind.DANGLING && kind(error).equals("review"))
+        .map(BrokenExampleGroup::id)
+        .distinct()
+        .forEach(
+            review ->
+                ExampleRemoval.ofSections(yaml, List.of(PolicyPath.of("reviews").child(review)))
+                    .stream()
+                    .flatMap(removal -> removal.paths().stream())
+                    .forEach(
+                        example -> keys.putIfAbsent(example.text(), List.of("review", review))));
+    return keys;
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.Example;
 import org.candour.config.example.ExampleResult;

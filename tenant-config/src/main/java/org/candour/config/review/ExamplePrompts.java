@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
@@ -23,7 +24,6 @@ import org.candour.config.repair.BrokenExampleGroup;
 import org.candour.config.repair.DraftExampleRunner;
 import org.candour.config.repair.ExampleFixer;
 import org.candour.config.repair.ExampleProblems;
-import org.candour.config.repair.ExampleRemoval;
 import org.candour.config.repair.FailingExampleGroup;
 import org.candour.config.repair.ReferenceReplacement;
 import org.candour.config.review.DraftQuestion.Choice;
@@ -301,18 +301,19 @@ final class ExamplePrompts {
 
   /** Finds a step in the example's own review type, since several may use the same id. */
   private Optional<Step> step(ExampleResult result, String id) {
+    return step(framework, result.location().path(), id);
+  }
+
+  private Optional<Step> step(Framework version, String path, String id) {
     YamlLayout examples = layout.orElseThrow();
-    PolicyNode example = examples.node(result.location().path().replaceFirst("\\.rows\\[.*", ""));
+    PolicyNode example = examples.node(ExampleEdits.EXAMPLES + "." + ExampleRemoval.id(path));
     Set<String> seen = new HashSet<>();
     while (!example.has("review")
         && example.get("from").isText()
         && seen.add(example.text("from"))) {
       example = examples.node(example.path().parent().child(example.text("from")));
     }
-    return example
-        .findText("review")
-        .flatMap(framework::pathway)
-        .flatMap(review -> review.step(id));
+    return example.findText("review").flatMap(version::pathway).flatMap(review -> review.step(id));
   }
 
   private String stepName(ExampleResult result, String id) {
@@ -416,7 +417,14 @@ final class ExamplePrompts {
     }
     return group.id().isEmpty()
         ? "A rule that the examples test is no longer in the policy."
-        : "“" + names.value(group.id()) + "” is no longer in the policy.";
+        : "“" + lostName(group) + "” is no longer in the policy.";
+  }
+
+  private String lostName(BrokenExampleGroup group) {
+    return step(comparison.oldFramework(), group.places().get(0), group.id())
+        .filter(step -> group.kind().equals("step"))
+        .map(Step::name)
+        .orElseGet(() -> names.value(group.id()));
   }
 
   /** Finds the group again first, because earlier answers may have changed the examples. */

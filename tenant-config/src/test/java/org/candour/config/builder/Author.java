@@ -2,12 +2,12 @@ package org.candour.config.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
+import org.candour.application.common.store.policy.PolicyText;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
@@ -24,14 +24,12 @@ public final class Author {
   private EditablePolicy policy;
 
   public Author(String resource) {
-    try (java.io.InputStream in =
-        Objects.requireNonNull(
-            Author.class.getResourceAsStream("/" + resource + "/framework.yaml"))) {
-      policy =
-          EditablePolicy.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)).orElseThrow();
-    } catch (java.io.IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
+    String id = resource.substring(resource.indexOf('/') + 1);
+    PolicyText text =
+        resource.startsWith("templates/")
+            ? PolicyFixtures.template(id)
+            : PolicyFixtures.bundled(id);
+    policy = EditablePolicy.of(text.text()).orElseThrow();
   }
 
   /** Returns the four bundled frameworks and both templates. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.request.BundledUpdate;
+import org.candour.application.common.request.PolicyOrigin;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
@@ -93,7 +94,8 @@ class BundledUpdatesTest {
   }
 
   private static Optional<Integer> outdated(String... latestFirst) {
-    return BundledUpdates.outdatedVersion(DUDLEY, List.of(latestFirst));
+    return PolicyOrigins.outdated(DUDLEY, List.of(latestFirst), Optional::empty)
+        .map(PolicyOrigin::version);
   }
 
   private static PolicyText bundled(PartnershipId partnership, int version, YamlEdit... edits) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.candour.config.UploadContext;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.EditablePolicyFixtures;

@@ -57,7 +57,9 @@ class NationalRulesTest {
         remove(BASE, "reviews.rapid-review.steps.decision.after"),
         "no longer waits for “National Panel notified”");
     assertWeakened(remove(BASE, "reviews.rapid-review.steps.decision.asks.panel-view"), "removed");
-    assertWeakened(remove(BASE, "reviews.death-notice"), "removed");
+    assertThat(departures(remove(BASE, "reviews.death-notice")))
+        .extracting(Departure::at)
+        .containsExactlyInAnyOrder("reviews.death-notice", "case duties.care-leaver-notice");
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
@@ -26,14 +27,18 @@ public interface PolicyTextService {
    * The bundled version that a partnership's policy derives from, if a newer one exists.
    *
    * @param published the texts of the partnership's versions, the latest first
+   * @param opening reads the template that it was opened from, if the texts do not say
    */
-  default Optional<Integer> outdatedBundledVersion(
-      PartnershipId partnership, List<String> published) {
+  default Optional<PolicyOrigin> outdatedOrigin(
+      PartnershipId partnership,
+      List<String> published,
+      Supplier<Optional<PolicyOrigin.TemplateCopy>> opening) {
     return Optional.empty();
   }
 
-  /** Applies to a policy what the bundled framework has changed since the given version of it. */
-  default BundledUpdate bundledUpdate(PartnershipId partnership, int since, PolicyText policy) {
+  /** Applies to a policy what its bundled framework or template has changed since. */
+  default BundledUpdate bundledUpdate(
+      PartnershipId partnership, PolicyOrigin since, PolicyText policy) {
     throw new IllegalArgumentException("No framework is bundled for " + partnership);
   }
 

@@ -50,6 +50,11 @@ public record TenantAdminService(
     return texts.templates();
   }
 
+  /** Returns the areas of work that a partnership can cover. */
+  public List<PolicyTemplate.Part> parts() {
+    return templates().stream().flatMap(template -> template.parts().stream()).distinct().toList();
+  }
+
   /** Returns the regions with known bank holidays, with their names. */
   public Map<String, String> regions() {
     return texts.regions();
@@ -82,8 +87,7 @@ public record TenantAdminService(
 
   /** Creates a partnership and returns the invitation link for its first administrator. */
   public Outcome<IssuedInvitationLink> open(NewPartnership request) {
-    Optional<PolicyTemplate> template =
-        templates().stream().filter(t -> t.id().equals(request.template())).findFirst();
+    Optional<PolicyTemplate> template = templates().stream().filter(request::chooses).findFirst();
     List<Reason> errors = new ArrayList<>(validate(request));
     template.ifPresent(
         policyTemplate -> errors.addAll(validate(request.first(), policyTemplate.framework())));
@@ -102,13 +106,17 @@ public record TenantAdminService(
                             + " a new link from the list of partnerships."));
           }
           return all.isEmpty()
-              ? new Outcome.Done<>(provision(tx, request, others, now))
+              ? new Outcome.Done<>(provision(tx, request, template.orElseThrow(), others, now))
               : new Outcome.Refused<>(all);
         });
   }
 
   private IssuedInvitationLink provision(
-      Store.Tx tx, NewPartnership details, List<StoredPartnership> others, Instant now) {
+      Store.Tx tx,
+      NewPartnership details,
+      PolicyTemplate template,
+      List<StoredPartnership> others,
+      Instant now) {
     PartnershipId partnership =
         PartnershipIdGenerator.of(
             details.name(),
@@ -119,7 +127,7 @@ public record TenantAdminService(
     TemplateParameters templateParameters =
         new TemplateParameters(
             partnership, details.name(), details.region(), LondonTime.dayOf(now));
-    TenantProvisioner.openFromTemplate(tx, texts, details.template(), templateParameters, now);
+    TenantProvisioner.openFromTemplate(tx, texts, template.id(), templateParameters, now);
     return issueLink(tx, partnership, details.first(), now);
   }
 
@@ -194,8 +202,11 @@ public record TenantAdminService(
     if (!texts.regions().containsKey(details.region())) {
       errors.add(Reason.input("region", "Select a region for bank holidays"));
     }
-    if (templates().stream().noneMatch(t -> t.id().equals(details.template()))) {
-      errors.add(Reason.input("template", "Select a policy template"));
+    if (templates().stream().noneMatch(details::chooses)) {
+      errors.add(
+          details.template().isEmpty()
+              ? Reason.input("covers", "Select what the partnership covers")
+              : Reason.input("template", "Select a policy template"));
     }
     validateName(
         details.first().name(), "person", "Enter the name of the first administrator", errors);

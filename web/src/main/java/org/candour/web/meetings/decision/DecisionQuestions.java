@@ -93,8 +93,7 @@ record DecisionQuestions(DecisionForm form) {
             StepDocuments.question(form.view(), form.review().review(), question, data, errors);
     List<PathwayQuestion> all = all();
     Map<String, String> suggestions = suggestions();
-    List<PathwayQuestion> criteria =
-        all.stream().takeWhile(DecisionQuestions::isCriterion).toList();
+    List<PathwayQuestion> criteria = all.stream().takeWhile(this::isCriterion).toList();
     List<PathwayQuestion> rest = all.subList(criteria.size(), all.size());
     return new DecisionPage.Questions(
         criteria.stream().map(toView).toList(),
@@ -116,8 +115,10 @@ record DecisionQuestions(DecisionForm form) {
             .toList());
   }
 
-  private static boolean isCriterion(PathwayQuestion question) {
-    return question.field().kind() == FieldKind.YES_NO
+  private boolean isCriterion(PathwayQuestion question) {
+    FieldKind kind = question.field().kind();
+    boolean isFact = form.view().framework().facts().containsKey(question.field().id());
+    return (kind == FieldKind.YES_NO || (isFact && kind == FieldKind.CHOICE))
         && question.onlyFor().isEmpty()
         && question.mustBe().isEmpty();
   }

@@ -4,6 +4,7 @@ import jakarta.ws.rs.POST;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.candour.application.common.request.PolicyTemplate;
 import org.candour.application.people.admin.NewPartnership;
 import org.candour.application.people.admin.TenantAdminService;
@@ -18,13 +19,14 @@ record NewPartnershipForm(TenantAdminService adminService) {
   private static final Control<String> NAME = Control.text("name");
   private static final Control<String> REGION = Control.text("region");
   private static final Control<String> TEMPLATE = Control.text("template");
+  private static final Control<List<String>> COVERS = Control.checkboxes("covers");
   private static final Control<String> PERSON = Control.text("person");
   private static final Control<String> AGENCY = Control.text("agency");
   private static final Control<String> POST = Control.text("post");
 
   public record View(
       Map<String, String> regions,
-      List<PolicyTemplate> templates,
+      List<PolicyTemplate.Part> parts,
       Map<String, String> agencies,
       Map<String, String> posts) {}
 
@@ -32,18 +34,19 @@ record NewPartnershipForm(TenantAdminService adminService) {
     View choices =
         new View(
             adminService.regions(),
-            adminService.templates(),
+            adminService.parts(),
             agencies(),
             adminService.administratorPosts());
     return FormFlow.of(form -> new FormPage("admin/open.vm", layout, choices))
-        .controls(NAME, REGION, TEMPLATE, PERSON, AGENCY, POST);
+        .controls(NAME, REGION, COVERS, PERSON, AGENCY, POST);
   }
 
   NewPartnership toRequest(FormData data) {
     return new NewPartnership(
         NAME.find(data).orElse(""),
         selectedOrOnlyOption(REGION, adminService.regions(), data),
-        TEMPLATE.find(data).orElse(""),
+        TEMPLATE.find(data).orElse(""), // Sent by the form of an earlier release.
+        Set.copyOf(COVERS.find(data).orElse(List.of())),
         new NewPartnership.FirstAdministrator(
             PERSON.find(data).orElse(""),
             AGENCY.find(data).orElse(""),

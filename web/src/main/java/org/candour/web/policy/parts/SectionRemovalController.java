@@ -12,16 +12,21 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.work.worklist.ListService;
 import org.candour.config.builder.StepBypass;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicySectionActions;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.rule.Plural;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -61,10 +66,14 @@ public class SectionRemovalController extends AbstractController {
     if (!policy.isCollectionMember(at) && !policy.layout().has(at)) {
       throw new NotFoundException();
     }
+    PolicySectionRemoval removal = PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at);
+    String examples = saver.policy(draft, seen).examples();
     return saver
         .submit(draft, formData, flow())
         .save(
-            PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at).text(),
+            new PolicyText(
+                removal.text(),
+                removal.examplesOf(examples, at).map(ExampleRemoval::text).orElse(examples)),
             revision ->
                 OpenDraft.withSaved(
                     draft
@@ -97,9 +106,10 @@ public class SectionRemovalController extends AbstractController {
             draft.revisionToken(draft.newestRevision()),
             policy.breadcrumb(PolicyPath.of(at).parent().text()),
             policy.describe(at),
-            removal.named().stream().map(error -> referenceLink(draft, error)).toList(),
+            removal.named().stream().map(error -> referenceLink(draft, error)).distinct().toList(),
             Stream.concat(dependentCases(draft, at).stream(), casesAtStep(draft, at)).toList(),
             meetings(draft, at),
+            alsoRemoved(policy, removal, removal.examplesOf(draft.draft().policy().examples(), at)),
             removal.kept(),
             removal.notes(),
             at.matches("agencies\\.[^.]+")
@@ -108,6 +118,24 @@ public class SectionRemovalController extends AbstractController {
                     + Urls.encode(at.substring(at.indexOf('.') + 1))
                 : "");
     return new FormPage("policy/parts/removal.vm", draft.page("Remove"), page);
+  }
+
+  private static List<String> alsoRemoved(
+      EditablePolicy policy, PolicySectionRemoval removal, Optional<ExampleRemoval> examples) {
+    return Stream.concat(
+            removal.dependants().stream().map(path -> describe(policy, path)),
+            examples
+                .map(ExampleRemoval::count)
+                .filter(count -> count > 0)
+                .map(count -> Plural.count(count, "example"))
+                .stream())
+        .toList();
+  }
+
+  private static String describe(EditablePolicy policy, PolicyPath section) {
+    return PolicySectionActions.of(policy, section.text()).itemName()
+        + ": "
+        + policy.breadcrumb(section);
   }
 
   private static Link referenceLink(OpenDraft draft, FrameworkError error) {

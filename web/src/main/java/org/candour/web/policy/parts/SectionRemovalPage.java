@@ -11,6 +11,7 @@ import org.candour.web.common.Link;
  * @param named the places that still refer to it
  * @param waiting the tasks in open cases that it is responsible for
  * @param meetings its scheduled meetings
+ * @param alsoRemoved what exists only for it
  * @param kept the rules that remain because other sections use them
  * @param notes the comments in the text that are removed with it
  * @param merge the URL for merging it instead; empty unless it is an organisation
@@ -27,6 +28,7 @@ public record SectionRemovalPage(
     List<Link> named,
     List<Link> waiting,
     List<Link> meetings,
+    List<String> alsoRemoved,
     List<String> kept,
     List<String> notes,
     String merge) {}

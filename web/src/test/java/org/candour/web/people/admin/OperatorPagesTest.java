@@ -75,11 +75,11 @@ class OperatorPagesTest {
     NewPartnershipForm.View view =
         new NewPartnershipForm.View(
             Map.of("england", "England"),
-            new YamlPolicyTexts().templates(),
+            new YamlPolicyTexts().templates().get(1).parts(),
             Map.of("council", "Council", "police", "Police"),
             Map.of("manager", "Manager"));
     assertThat(TestPageRenderer.page("admin/open.vm", Page.plain("Create"), view))
-        .contains("id=\"template-2\"", "id=\"agency-2\"")
+        .contains("id=\"covers-3\"", "id=\"agency-2\"")
         .doesNotContain("name=\"region\"", "name=\"post\"");
   }
 

@@ -1,4 +1,4 @@
-package org.candour.config.repair;
+package org.candour.config.edit;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,10 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.config.edit.YamlEdit;
-import org.candour.config.edit.YamlEdits;
-import org.candour.config.edit.YamlLayout;
+import java.util.stream.Stream;
 import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Removes examples, together with any that continue from them and would have no starting point.
@@ -24,6 +23,20 @@ import org.candour.config.tree.PolicyNode;
 public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
   private static final String EXAMPLES = "examples";
   private static final Pattern PART = Pattern.compile("examples[.]([^.\\[]+).*");
+
+  /** For each key that says what an example plays, the collection of the policy that it names. */
+  private static final Map<String, String> COLLECTIONS =
+      Map.of(
+          "review",
+          "reviews",
+          "refer",
+          "reviews",
+          "occasion",
+          "occasions",
+          "fulfil",
+          "duties",
+          "duties",
+          "duties");
 
   /**
    * Computes the removal.
@@ -65,8 +78,43 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
     return new ExampleRemoval(yaml, gone, rows.values().stream().flatMap(Set::stream).toList());
   }
 
+  /**
+   * Returns the removal of the examples and rows that play these types of review, duties or events.
+   */
+  public static Optional<ExampleRemoval> ofSections(String yaml, List<PolicyPath> sections) {
+    if (sections.isEmpty()) {
+      return Optional.empty();
+    }
+    return of(
+        yaml,
+        YamlLayout.rootOf(yaml)
+            .get(EXAMPLES)
+            .descendants()
+            .filter(node -> sections.stream().anyMatch(section -> plays(node, section)))
+            .map(node -> node.path().text())
+            .toList());
+  }
+
+  private static boolean plays(PolicyNode node, PolicyPath section) {
+    return (node.is(section.key()) || node.has(section.key()))
+        && section.parent().key().equals(COLLECTIONS.get(node.key()));
+  }
+
+  public static String withoutReviews(String yaml, Set<String> reviews) {
+    return ofSections(yaml, reviews.stream().map(PolicyPath.of("reviews")::child).toList())
+        .map(ExampleRemoval::text)
+        .orElse(yaml);
+  }
+
+  /** Returns the paths of the examples and rows removed. */
+  public List<PolicyPath> paths() {
+    return Stream.concat(
+            gone.stream().map(PolicyPath.of(EXAMPLES)::child), rows.stream().map(PolicyPath::of))
+        .toList();
+  }
+
   /** Returns the id of the example that contains a path; empty if there is none. */
-  static String id(String path) {
+  public static String id(String path) {
     Matcher part = PART.matcher(path);
     return part.matches() ? part.group(1) : "";
   }

@@ -1,0 +1,69 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.DecisionOptions;
+
+/**
+ * Warns of an outcome that is refused on a coded answer that only the referrer gives, because
+ * neither the decision nor a step before it asks again.
+ */
+final class ReferrerDecidesCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<SemanticChecks.Violation> of(Framework framework) {
+    return StepTraversal.each(
+        framework,
+        (review, step) ->
+            step instanceof Step.Decision decision && !review.isMatter()
+                ? decision.options().stream()
+                    .flatMap(option -> of(framework, review, decision, option))
+                : Stream.empty());
+  }
+
+  private static Stream<SemanticChecks.Violation> of(
+      Framework framework, ReviewType review, Step.Decision decision, DecisionOption option) {
+    List<String> unconfirmed =
+        option.onlyWhen().stream()
+            .flatMap(Criterion::factIds)
+            .distinct()
+            .filter(id -> isInReferral(review, id) && !isAskedAgain(review, decision, id))
+            .flatMap(id -> Stream.ofNullable(framework.facts().get(id)))
+            .filter(fact -> fact.kind() == FieldKind.YES_NO || fact.kind() == FieldKind.CHOICE)
+            .map(fact -> "“" + fact.label() + "”")
+            .toList();
+    if (unconfirmed.isEmpty() || DecisionOptions.onlyWarns(decision, option)) {
+      return Stream.empty();
+    }
+    String path = StepTraversal.path(review, decision);
+    return Stream.of(
+        new SemanticChecks.Violation(
+            List.of(path + ".options." + option.id(), path),
+            FrameworkError.Kind.REFERRER_DECIDES,
+            List.of(option.label(), Sentence.and(unconfirmed))));
+  }
+
+  private static boolean isInReferral(ReviewType review, String fact) {
+    return review.referral().facts().contains(fact) || asks(review.referral().questions(), fact);
+  }
+
+  private static boolean isAskedAgain(ReviewType review, Step.Decision decision, String fact) {
+    return asks(decision.questions(), fact)
+        || review.steps().stream()
+            .anyMatch(
+                step -> asks(step.questions(), fact) && review.precedes(step.id(), decision.id()));
+  }
+
+  private static boolean asks(List<PathwayQuestion> questions, String fact) {
+    return questions.stream()
+        .anyMatch(question -> question.isAsked() && question.field().id().equals(fact));
+  }
+}
