@@ -107,8 +107,7 @@ final class RewordedPolicy {
   private static final Set<String> STEP_LINKS =
       Set.of("after", "after one of", "only who answered");
   private static final Pattern REFERENCE =
-      Pattern.compile(
-          "((?:chair|request for|.*meeting.*) of |request for |planned |every (?!agency))?([a-z0-9-]+)");
+      Pattern.compile("((?:chair|.*meeting.*) of |planned |every (?!agency))?([a-z0-9-]+)");
   private static final Pattern NEW_WORD = Pattern.compile("\\b[qN]\\d{4}\\b");
 
   private final PolicyNode original;

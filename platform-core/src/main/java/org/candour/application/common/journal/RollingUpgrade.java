@@ -2,6 +2,7 @@ package org.candour.application.common.journal;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
@@ -30,6 +31,10 @@ public final class RollingUpgrade {
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 
+  private static final Reason UPGRADING =
+      Reason.integrity("upgrade", "This cannot be recorded while the service is being upgraded.")
+          .withRemedy("Try again in a few minutes.");
+
   private RollingUpgrade() {}
 
   static void requireReadable(JournalEntry entry, Store.Tx tx) {
@@ -44,22 +49,24 @@ public final class RollingUpgrade {
 
   /** Refuses a policy while a node that cannot parse it is serving. */
   public static void requireReadable(Framework policy, Store.Tx tx) {
+    if (refusal(policy, tx).isPresent()) {
+      throw RollbackException.refused(UPGRADING);
+    }
+  }
+
+  /** Returns why a policy cannot be stored yet, if a node that cannot parse it is serving. */
+  public static Optional<Reason> refusal(Framework policy, Store.Tx tx) {
     boolean isNew = policy.edition().usesNewLanguage();
-    if (isNew) {
-      requireStopped(PREVIOUS_READINESS_LEASE, tx);
-    }
-    if (isNew || Version1Additions.areUsedBy(policy)) {
-      requireStopped(OLDEST_READINESS_LEASE, tx);
-    }
+    boolean waits =
+        (isNew && isServing(PREVIOUS_READINESS_LEASE, tx))
+            || ((isNew || Version1Additions.areUsedBy(policy))
+                && isServing(OLDEST_READINESS_LEASE, tx));
+    return waits ? Optional.of(UPGRADING) : Optional.empty();
   }
 
   private static void requireStopped(String lease, Store.Tx tx) {
     if (isServing(lease, tx)) {
-      Reason reason =
-          Reason.integrity(
-                  "upgrade", "This cannot be recorded while the service is being upgraded.")
-              .withRemedy("Try again in a few minutes.");
-      throw RollbackException.refused(reason);
+      throw RollbackException.refused(UPGRADING);
     }
   }
 

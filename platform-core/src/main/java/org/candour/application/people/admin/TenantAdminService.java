@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.PolicyTemplate;
 import org.candour.application.common.request.PolicyTextService;
@@ -96,6 +97,9 @@ public record TenantAdminService(
         tx -> {
           List<StoredPartnership> others = tx.partnerships().all();
           List<Reason> all = new ArrayList<>(errors);
+          template
+              .flatMap(chosen -> RollingUpgrade.refusal(chosen.framework(), tx))
+              .ifPresent(all::add);
           if (others.stream()
               .anyMatch(
                   storedPartnership -> storedPartnership.name().equalsIgnoreCase(request.name()))) {

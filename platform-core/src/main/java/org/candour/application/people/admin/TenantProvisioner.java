@@ -1,7 +1,6 @@
 package org.candour.application.people.admin;
 
 import java.time.Instant;
-import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.request.TemplateParameters;
 import org.candour.application.common.store.Store;
@@ -31,7 +30,6 @@ public final class TenantProvisioner {
       ByteString text,
       ByteString closures,
       Instant now) {
-    RollingUpgrade.requireReadable(framework, tx);
     tx.partnerships().open(partnership, framework.name(), now);
     tx.partnerships().publish(partnership, toStored(framework, text, now));
     tx.partnerships().saveCalendar(partnership, new StoredCalendar(1, now, closures));
