@@ -2,7 +2,6 @@ package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +24,11 @@ import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.body.Body;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.quorum.Headcount;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -186,7 +185,7 @@ record MeetingWork(Visit visit) {
             .offer(Offer.Act.SETTLE_DISAGREEMENT)
             .or(() -> visit.offer(Offer.Act.ENDORSE))
             .orElseGet(() -> visit.requireOffer(Offer.Act.DECIDE));
-    List<Vote> votes = votes(meeting, item);
+    List<Vote> votes = votes(item);
     return Attempts.firstAccepted(
         visit.outcomes(offer),
         option -> {
@@ -210,22 +209,13 @@ record MeetingWork(Visit visit) {
   }
 
   /** Everyone votes for the outcome: each person once, and no more in a seat than it has places. */
-  private List<Vote> votes(CaseView.MeetingLink meeting, MeetingStatus.ItemStanding item) {
-    Body body = visit.world().framework().body(meeting.body()).orElseThrow();
-    List<Vote> votes = new ArrayList<>();
-    for (Attendee attendee : item.sitting().present()) {
-      attendee
-          .seat()
-          .flatMap(body::seat)
-          .filter(
-              seat ->
-                  seat.votes()
-                      && votes.stream().filter(vote -> vote.seat().equals(seat.id())).count()
-                          < seat.places())
-          .filter(seat -> votes.stream().noneMatch(vote -> vote.person().equals(attendee.person())))
-          .ifPresent(seat -> votes.add(new Vote(attendee.person(), seat.id(), Ballot.AYE)));
-    }
-    return votes;
+  private static List<Vote> votes(MeetingStatus.ItemStanding item) {
+    List<Attendee> voters =
+        item.sitting().present().stream().filter(attendee -> attendee.terms().votes()).toList();
+    return Headcount.of(voters, attendee -> Optional.empty()).heads().stream()
+        .map(head -> head.seats().get(0))
+        .map(voter -> new Vote(voter.person(), voter.seat().orElseThrow(), Ballot.AYE))
+        .toList();
   }
 
   /** Members arrive until the meeting can decide, and one of them takes the chair. */
