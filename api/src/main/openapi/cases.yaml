@@ -1000,7 +1000,7 @@ paths:
         - { name: review, in: query, description: "The review of the step that the file belongs to. Omit for a file on the case as a whole.", schema: { type: string } }
         - { name: step, in: query, description: "The step that the file belongs to, or `referral`.", schema: { type: string } }
         - { name: agency, in: query, description: "The agency, for a step that each involved agency answers.", schema: { type: string } }
-        - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version.", schema: { type: string } }
+        - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version. At a step that sends the review's report, `outside_report` declares that it is the report, approved outside Candour.", schema: { type: string } }
         - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/matchReason"

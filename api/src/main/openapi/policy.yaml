@@ -1133,6 +1133,7 @@ components:
       additionalProperties: true
       properties:
         rules: { description: The rules that the example covers. }
+        status: { description: "`not-run` if time ran out before it started. `holds` is then false, although it has not failed." }
         differences: { description: "A sentence for each difference from the expected result." }
     Drafts:
       x-record: org.candour.api.policy.DraftsResource$DraftList

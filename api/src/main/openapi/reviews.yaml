@@ -595,7 +595,11 @@ components:
       properties:
         do: { type: string, enum: [save-section] }
         section: { type: string, maxLength: 200 }
-        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
+        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it or, with `answers`, to keep it." }
+        answers:
+          type: object
+          description: Answers to the section's `questions`, by id. Those left out are kept, and an empty one is cleared.
+          additionalProperties: { type: string, maxLength: 20000 }
         revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
     RedraftReportSection:
       type: object
@@ -665,6 +669,11 @@ components:
       properties:
         text: { description: "The saved text, or else the draft from the record." }
         revision: { description: "Absent until the section is first saved." }
+    ReviewReportQuestion:
+      x-record: org.candour.api.reviews.reports.ReportResponse$QuestionResponse
+      description: A question that the policy leaves to the report. Its answer is printed after the section's text.
+      properties:
+        required: { description: "Whether sign-off needs its answer." }
     ReviewReportTable:
       x-record: org.candour.api.reviews.reports.ReportResponse$TableResponse
       description: Built from the record. To change it, correct the record.

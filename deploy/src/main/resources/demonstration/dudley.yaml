@@ -116,6 +116,7 @@
       answers:
         immediate-danger: false
         reasons: The criteria are met. A review could show how missing episodes are joined up across the region.
+    - { by: angela-dunn, attach: Rapid review report.docx, review: review-1, step: template-to-panel, document: outside_report, says: [A fictional report that the partners approved by email.] }
     - { by: angela-dunn, do: do-step, review: review-1, step: template-to-panel, basis: report, happened: T-7 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: others-informed, basis: report, happened: T-7 11:00 }
     - { by: robert-okafor, do: endorse, review: review-1, step: independent-chair, outcome: endorses, answers: { comment: The reasons are clear and the scope is right. } }
@@ -172,12 +173,12 @@
       answers:
         immediate-danger: false
         reasons: The criteria are met. Maisie was seriously harmed by neglect while known to several services.
-    - { by: angela-dunn, report section: what-happened, review: review-1, text: "Maisie was admitted to hospital severely underweight and with untreated tooth decay. She weighed 10 kg. No professional had seen her for eight months, although three services had recorded missed appointments." }
-    - { by: angela-dunn, report section: immediate-safety, review: review-1, text: "Maisie and Logan are with foster carers under interim care orders, and Maisie is gaining weight. Logan has had a medical examination. No further action is needed now." }
-    - { by: angela-dunn, report section: local-review, review: review-1, text: "The criteria are met. A review could show how missed appointments are shared between services, and what happens when a parent withdraws from early help." }
+    - { by: angela-dunn, report section: what-happened, review: review-1, answers: { facts-reviewed: "Maisie was admitted to hospital severely underweight and with untreated tooth decay. She weighed 10 kg. No professional had seen her for eight months, although three services had recorded missed appointments." } }
+    - { by: angela-dunn, report section: immediate-safety, review: review-1, answers: { immediate-action: "Maisie and Logan are with foster carers under interim care orders, and Maisie is gaining weight. Logan has had a medical examination. No further action is needed now." } }
+    - { by: angela-dunn, report section: local-review, review: review-1, text: The criteria are met., answers: { improvement-potential: "A review could show how missed appointments are shared between services, and what happens when a parent withdraws from early help." } }
     - { by: angela-dunn, report section: daily-life, review: review-1, text: "Maisie has few words, and spent most days at home. Logan told his teacher that he gave her his packed lunch. Her speech delay made it harder for her to be heard." }
-    - { by: angela-dunn, report section: learning, review: review-1, text: "A child who is not brought to an appointment should not be discharged until the health visitor has been told. We will send a briefing to all clinics this month." }
-    - { by: angela-dunn, report section: national-review, review: review-1, text: "We do not recommend a national review. The themes are well covered by earlier national reviews of neglect." }
+    - { by: angela-dunn, report section: learning, review: review-1, answers: { learning-spread: "A child who is not brought to an appointment should not be discharged until the health visitor has been told. We will send a briefing to all clinics this month." } }
+    - { by: angela-dunn, report section: national-review, review: review-1, answers: { national-review: "We do not recommend a national review. The themes are well covered by earlier national reviews of neglect." } }
     - { by: angela-dunn, report to: marie-lennox, review: review-1 }
 
 - what: an adult review whose draft report has comments to answer

@@ -5695,7 +5695,23 @@ $defs:
               $ref: '#/$defs/text'
               examples: [report]
         else:
-          $ref: '#/$defs/commissioning deed'
+          $ref: '#/$defs/report deed'
+
+  report deed:
+    if:
+      required: [sign off]
+    then:
+      properties:
+        sign off:
+          description: The review's report is written and signed off.
+          $ref: '#/$defs/text'
+          examples: [the report]
+        without:
+          description: The report's questions that are left unanswered.
+          $ref: '#/$defs/texts'
+          examples: [learning]
+    else:
+      $ref: '#/$defs/commissioning deed'
 
   commissioning deed:
     if:

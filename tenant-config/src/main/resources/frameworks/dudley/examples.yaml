@@ -303,6 +303,26 @@ examples:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-danger }, then: { refused: [DU-E-10] } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes, reasons: The criteria are met. } } }
 
+  report-holds-the-record:
+    name: The report is not sent until it gives the facts, the immediate action and the potential for improvement
+    rules: [DU-G-03]
+    from: meeting-day
+    given: [{ reach: template-to-panel }]
+    rows:
+      - { when: { sign off: the report, without: facts-reviewed }, then: { refused: [DU-G-03] } }
+      - { when: { sign off: the report, without: immediate-action }, then: { refused: [DU-G-03] } }
+      - { when: { sign off: the report, without: improvement-potential }, then: { refused: [DU-G-03] } }
+      - { when: { do: template-to-panel, without: the report }, then: { refused: [input], says: has not been signed off } }
+      - { when: { sign off: the report } }
+
+  no-reviewer-before-the-panel-answers:
+    name: A reviewer cannot be commissioned before the national Panel has answered
+    rules: [DU-I-02]
+    from: meeting-day
+    given: [{ reach: national-panel, taking: { rapid-review: cspr } }]
+    when: { do: reviewer-commissioned }
+    then: { refused: [DU-I-02], says: comes first }
+
   for-the-national-panel:
     name: An integration can still answer, with the decision, the questions that are left to the report
     rules: [DU-G-03, DU-G-04]
@@ -1564,12 +1584,12 @@ examples:
       - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
 
   course-surveys:
-    name: A survey sent before three months have passed is still owed, and managers are surveyed after participants
+    name: A survey sent before three months have passed is refused, and managers are surveyed after participants
     rules: [DU-H-22]
     from: course
     rows:
       - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2027-02-27, do: participants-survey }, then: { steps: { participants-survey: open, managers-survey: waits }, marked: { note: [DU-H-22] } } }
+      - { when: { at: 2027-02-27, do: participants-survey }, then: { refused: [DU-H-22] } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
   multi-agency-course-entered:
@@ -1588,7 +1608,7 @@ examples:
     rows:
       - { then: { due: { DU-H-22: "2026-11-10, not before 2026-11-10" }, steps: { participants-survey: open, managers-survey: waits } } }
       - { when: { at: 2026-11-10, do: participants-survey }, then: { marked: { note: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2026-11-09, do: participants-survey }, then: { steps: { participants-survey: open }, marked: { note: [DU-H-22] } } }
+      - { when: { at: 2026-11-09, do: participants-survey }, then: { refused: [DU-H-22] } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
 # Confidentiality

@@ -514,6 +514,32 @@ examples:
       - { when: { do: outcome-to-panel }, then: { steps: { outcome-to-panel: met }, tells: { outcome-to-panel: [Child Safeguarding Practice Review Panel] } } }
       - { when: { at: 2026-04-17, do: outcome-to-panel }, then: { marked: { late: [KE-H-07] } } }
 
+  report-holds-the-record:
+    name: The outcome is not sent until the report records each point that the meeting must cover
+    rules: [KE-G-03, KE-G-04, KE-I-04, KE-I-05, KE-O-04]
+    from: notified
+    given: [{ at: 2026-04-15, reach: outcome-to-panel, taking: { decision: none } }]
+    rows:
+      - { when: { sign off: the report, without: learning }, then: { refused: [KE-G-03] } }
+      - { when: { sign off: the report, without: action-taken }, then: { refused: [KE-G-03] } }
+      - { when: { sign off: the report, without: recommendations }, then: { refused: [KE-G-03] } }
+      - { when: { sign off: the report, without: case-facts }, then: { refused: [KE-G-04] } }
+      - { when: { sign off: the report, without: children-safe }, then: { refused: [KE-G-04] } }
+      - { when: { sign off: the report, without: more-learning }, then: { refused: [KE-G-04] } }
+      - { when: { sign off: the report, without: national-review-reasons }, then: { refused: [KE-I-04] } }
+      - { when: { sign off: the report, without: why-no-more-learning }, then: { refused: [KE-I-05] } }
+      - { when: { sign off: the report, without: learning-spread }, then: { refused: [KE-O-04] } }
+      - { when: { do: outcome-to-panel, without: the report }, then: { refused: [input], says: has not been signed off } }
+      - { when: { sign off: the report } }
+
+  report-explains-an-absence:
+    name: The report says why an agency that was asked did not contribute
+    rules: [KE-L-06]
+    from: to-decide
+    given: [{ involve: [kent-police] }, { reach: outcome-to-panel }]
+    when: { sign off: the report, without: agencies-missing }
+    then: { refused: [KE-L-06] }
+
   not-sent-before-decided:
     name: Nothing is sent to the national Panel before the group has decided
     rules: [KE-I-02]

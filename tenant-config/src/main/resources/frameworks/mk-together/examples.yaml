@@ -509,6 +509,18 @@ examples:
     review: child-rapid-review
     then: { options: { recommendation: [lcspr, cle, nfa, learning-complete] } }
 
+  report-holds-the-learning:
+    name: A child's outcome is not sent until the report gives the learning, and says why it is complete
+    rules: [MK-G-06, MK-I-06, MK-I-08]
+    from: child-referred
+    given: [{ at: 2026-03-17, reach: national-panel-outcome, taking: { recommendation: learning-complete } }]
+    rows:
+      - { when: { sign off: the report, without: good-practice }, then: { refused: [MK-G-06] } }
+      - { when: { sign off: the report, without: why-complete }, then: { refused: [MK-I-06] } }
+      - { when: { sign off: the report, without: immediate-learning }, then: { refused: [MK-I-08] } }
+      - { when: { do: national-panel-outcome, without: the report }, then: { refused: [input], says: has not been signed off } }
+      - { when: { sign off: the report } }
+
   outcomes-of-an-adults-rapid-review:
     name: An adult's rapid review can recommend a Safeguarding Adult Review in place of a practice review
     rules: [MK-I-02, MK-I-06, MK-I-14]

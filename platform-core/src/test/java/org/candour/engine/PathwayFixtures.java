@@ -6,6 +6,7 @@ import static org.candour.engine.RuleFixtures.mustBe;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.RuleFixtures.yes;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ObligationFixture;
 import org.candour.domain.pathway.Owner;
@@ -100,6 +102,19 @@ public final class PathwayFixtures {
         plain.steps().stream()
             .map(step -> step.id().equals(returns.id()) ? returns : step)
             .toList());
+  }
+
+  /** The same, with a duty that leaves the referral's question to the report. */
+  public static ReviewType withQuestionInReport() {
+    ReviewType plain = withRestrictableReturns();
+    List<Step> steps = new ArrayList<>(plain.steps());
+    steps.add(
+        duty("account", "Agree an account", "NS-K-20", MANAGER, StepGuard.none())
+            .asking(
+                must(SUMMARY, rule("NS-K-21", "The facts are recorded."))
+                    .replacedBy(Replacement.REPORT))
+            .step());
+    return with(plain, steps);
   }
 
   /** A rapid review whose returns need a note and, if asked for, a manager's approval. */

@@ -120,6 +120,7 @@ public class FrameworkCheckResource extends AbstractResource {
       int line,
       List<String> rules,
       boolean holds,
+      ExampleResult.Status status,
       List<String> differences) {
     static ExampleResponse of(ExampleResult result) {
       return new ExampleResponse(
@@ -128,6 +129,7 @@ public class FrameworkCheckResource extends AbstractResource {
           result.location().line(),
           result.rules().stream().sorted().toList(),
           result.passed(),
+          result.status(),
           result.differences());
     }
   }

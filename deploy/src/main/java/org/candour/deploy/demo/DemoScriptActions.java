@@ -3,6 +3,7 @@ package org.candour.deploy.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,14 +88,17 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
 
   private static ReportCommand reportCommand(ObjectNode line) {
     String review = line.path("review").asText();
+    Map<String, String> answers = new HashMap<>();
+    line.path("answers").forEachEntry((question, answer) -> answers.put(question, answer.asText()));
     return line.has("report to")
         ? new ReportCommand.SubmitReport(
             review, Optional.of(new PersonId(line.path("report to").asText())))
         : new ReportCommand.SaveReportSection(
             review,
             line.path("report section").asText(),
-            Optional.of(line.path("text").asText()),
-            0);
+            Optional.ofNullable(line.path("text").textValue()),
+            0,
+            answers);
   }
 
   private void save(TenantUser user, JsonRequest json, String reference) {

@@ -103,7 +103,9 @@ class ReportIT extends BrowserTest {
         List.of(
             "what-happened", "immediate-safety", "learning", "local-review", "national-review")) {
       page.navigate(report + "/sections/" + section);
-      page.locator("#text").fill("Written for the report.");
+      page.locator("#text, textarea[name^=report-answer-]")
+          .all()
+          .forEach(box -> box.fill("Written for the report."));
       user.press("Save and go to the next gap");
     }
     user.answer("chair", "jo-stanton");
@@ -113,6 +115,8 @@ class ReportIT extends BrowserTest {
     user.signInAs("Jo Stanton");
     page.navigate(url + "/reviews/review-1/steps/template-to-panel/do");
     user.assertShows("has been sent to the chair for sign-off");
+    user.assertShows("You cannot do this yet");
+    user.assertShows("Report approved outside Candour");
     user.open("/work");
     follow(page, "Sign off the rapid review report");
     user.assertShows("Read and sign off this report");

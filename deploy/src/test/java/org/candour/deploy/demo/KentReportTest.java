@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.sections.ReportText;
+import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
@@ -147,29 +146,6 @@ class KentReportTest {
   }
 
   @Test
-  void accepts_a_drafted_section_that_the_writer_saves_unchanged() {
-    ReportView latest = reports().reduce((earlier, later) -> later).orElseThrow();
-    ReportSection drafted = latest.section("what-happened").orElseThrow();
-    assertThat(drafted.isMissing()).isTrue();
-
-    Outcome<ReportView> saved =
-        fixture
-            .casework
-            .reports()
-            .execute(
-                UNIT,
-                latest.caseView().reference(),
-                new ReportCommand.SaveReportSection(
-                    REVIEW, drafted.id(), Optional.of(drafted.text()), drafted.revision()),
-                CommandOptions.now());
-
-    assertThat(saved).isInstanceOf(Outcome.Done.class);
-    assertThat(reports().reduce((earlier, later) -> later).orElseThrow().missingSections())
-        .extracting(ReportSection::id)
-        .doesNotContain(drafted.id());
-  }
-
-  @Test
   void asks_why_an_agency_did_not_take_part_only_while_its_summary_is_missing() {
     String question = "Did any agency that you would expect to contribute not take part, and why?";
 
@@ -205,6 +181,9 @@ class KentReportTest {
   }
 
   private static List<String> questions(ReportView view) {
-    return view.sections().stream().flatMap(section -> section.questions().stream()).toList();
+    return view.sections().stream()
+        .flatMap(section -> section.questions().stream())
+        .map(ReportQuestion::label)
+        .toList();
   }
 }

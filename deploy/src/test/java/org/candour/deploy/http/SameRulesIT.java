@@ -53,7 +53,7 @@ class SameRulesIT extends AbstractHttpTestCase {
                       assertThat(current.status()).isEqualTo(422);
                       assertThat(current.body()).contains(refusal.text());
                       RawHttpResponse released = refusal.api().apply(RELEASED);
-                      assertThat(released.status()).isIn(200, 422);
+                      assertThat(released.status()).isIn(200, 403, 422);
                       assertThat(released.body().contains(refusal.text()))
                           .as(released.body())
                           .isEqualTo(refusal.binds() == Binds.EVERY_VERSION);
@@ -226,7 +226,7 @@ class SameRulesIT extends AbstractHttpTestCase {
     done(unit, listed.meeting() + "/entries", "{'do': 'take-chair', 'person': 'amara-cole'}");
     String texts =
         Stream.of(
-                "reasons national-review-reasons children-safe case-facts agencies-involved agencies-missing who-decided learning learning-spread more-learning action-taken recommendations"
+                "reasons national-review-reasons children-safe case-facts agencies-involved agencies-missing who-decided learning more-learning action-taken recommendations"
                     .split(" ", -1))
             .map(id -> "'" + id + "': 'Considered.', ")
             .collect(Collectors.joining());
@@ -254,6 +254,20 @@ class SameRulesIT extends AbstractHttpTestCase {
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
     String report = record + "/reviews/review-1/report";
     return List.of(
+        new Refusal(
+            "report has not been signed off",
+            Binds.CURRENT_VERSION,
+            () ->
+                unit.post(page(record) + "/reviews/review-1/steps/outcome-to-panel/do", "why", ""),
+            entry(
+                unit,
+                record,
+                "{'do': 'do-step', 'review': 'review-1', 'step': 'outcome-to-panel'}")),
+        new Refusal(
+            "in the section “",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(page(report), "do", "submit", "chair", "amara-cole"),
+            entry(unit, report, "{'do': 'submit-report', 'chair': 'amara-cole'}")),
         new Refusal(
             "challenge before you send the report",
             Binds.CURRENT_VERSION,

@@ -3,7 +3,9 @@ package org.candour.deploy.simulation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.tenancy.PersonId;
@@ -24,7 +26,9 @@ record ReportWork(Visit visit) {
                   visit.task().review(),
                   section.id(),
                   Optional.of(Answers.TEXT + " Revision " + section.revision()),
-                  section.revision()));
+                  section.revision(),
+                  section.questions().stream()
+                      .collect(Collectors.toMap(ReportQuestion::id, question -> Answers.TEXT))));
     }
     Optional<PersonId> signer =
         report.signers().stream().min(Comparator.comparing(PersonId::value));

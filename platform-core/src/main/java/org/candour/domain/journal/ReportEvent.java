@@ -20,6 +20,18 @@ public sealed interface ReportEvent extends JournalEvent {
     /** The answer key for the text. */
     public static final String TEXT = "report-text";
 
+    /**
+     * Followed by a question's id, the key for its answer. An entry holds only those that changed.
+     */
+    public static final String ANSWER = "report-answer-";
+
+    /** Returns the id of the question whose answer is stored under a key, if it is such a key. */
+    public static Optional<String> questionOf(String key) {
+      return key.startsWith(ANSWER)
+          ? Optional.of(key.substring(ANSWER.length()))
+          : Optional.empty();
+    }
+
     public ReportSectionSaved {
       answers = Map.copyOf(answers);
     }

@@ -3,14 +3,53 @@ package org.candour.domain.pathway;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.candour.domain.form.DocumentRules;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 
 /**
  * A document that a type of review produces, with the step and question at which it is attached.
  */
 public record ReviewDocument(ReviewType type, Step step, PathwayQuestion question) {
+  /** The id of a report that was approved outside the service. No framework's id has this form. */
+  public static final String OUTSIDE_REPORT = "outside_report";
+
+  private static final Field OUTSIDE_REPORT_FIELD =
+      new Field(
+          OUTSIDE_REPORT,
+          "Report approved outside Candour",
+          Optional.of("By attaching it, you confirm that it is the approved report."),
+          FieldKind.DOCUMENT,
+          List.of(),
+          true);
+
+  /** Returns the document that can stand in for the review's own report, if this step sends it. */
+  public static Optional<ReviewDocument> outsideReport(ReviewType type, String step) {
+    return type.report()
+        .filter(report -> report.sentAt().contains(step))
+        .flatMap(report -> type.step(step))
+        .map(
+            sending ->
+                new ReviewDocument(
+                    type,
+                    sending,
+                    new PathwayQuestion(
+                        OUTSIDE_REPORT_FIELD,
+                        Optional.empty(),
+                        Set.of(),
+                        Optional.empty(),
+                        Set.of())));
+  }
+
+  /** Returns the document with this id, if it can be attached at this step. */
+  public static Optional<ReviewDocument> attachedAt(ReviewType type, String step, String id) {
+    return id.equals(OUTSIDE_REPORT)
+        ? outsideReport(type, step)
+        : find(type, id).filter(document -> document.step().id().equals(step));
+  }
 
   /** Returns the documents of a type of review, in framework order. */
   public static List<ReviewDocument> of(ReviewType type) {

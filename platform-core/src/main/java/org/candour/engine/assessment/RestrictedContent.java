@@ -243,17 +243,16 @@ public final class RestrictedContent {
       return Map.of();
     }
     RestrictedWords words = words();
-    String key = ReportEvent.ReportSectionSaved.TEXT;
     Map<Long, JournalEvent> sections = new HashMap<>();
     for (JournalEntry entry : saved) {
-      if (entry.event().answers().getOrDefault(key, new Value.Nil()).open()
-              instanceof Value.Text text
-          && words.areIn(text.text())) {
-        sections.put(
-            entry.sequence(),
-            entry
-                .event()
-                .withAnswers(Map.of(key, new Value.Text(words.withholdFrom(text.text())))));
+      Map<String, Value> answers = new HashMap<>(entry.event().answers());
+      answers.replaceAll(
+          (key, answer) ->
+              answer.open() instanceof Value.Text text && words.areIn(text.text())
+                  ? new Value.Text(words.withholdFrom(text.text()))
+                  : answer);
+      if (!answers.equals(entry.event().answers())) {
+        sections.put(entry.sequence(), entry.event().withAnswers(answers));
       }
     }
     return sections;

@@ -31,6 +31,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.MissingReport;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Prohibitions;
@@ -125,6 +126,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             o ->
                 review.steps().stream()
                     .flatMap(s -> o.of(s).stream().map(offer -> blocked(review, s, offer, blocks)))
+                    .map(offer -> SendingRule.applyTo(offer, review, index.journal()))
                     .toList())
         .orElse(List.of());
   }

@@ -90,7 +90,11 @@ public final class CaseEventValidator {
       (event instanceof Agreed agreed
               ? Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))
               : ReviewStepKey.from(event))
-          .ifPresent(key -> checkSeparationOfDuties(key, context, caseFile, result));
+          .ifPresent(
+              key -> {
+                checkSeparationOfDuties(key, context, caseFile, result);
+                ReportValidator.validateSending(key, context, result);
+              });
     }
     MatterValidator.validateClosing(event, context, result);
     AuditValidator.validateProgress(event, context, caseFile, result);

@@ -2,17 +2,21 @@ package org.candour.engine.cases;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
-import org.candour.engine.reports.ReviewAnswers;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates editing a review's report, sending it to the chair and the chair's response. */
@@ -39,6 +43,15 @@ record ReportValidator(
     }
   }
 
+  /** Applies the {@link SendingRule} to the completion of a step. */
+  static void validateSending(ReviewStepKey key, CaseContext context, ValidationResult result) {
+    context
+        .assessment()
+        .review(key.review())
+        .flatMap(review -> SendingRule.refusal(review, key.step(), context.caseFile().journal()))
+        .ifPresent(reason -> result.addNewestRequirement(reason, Gaps.WITHOUT_REPORT));
+  }
+
   private void validate(ReportEvent event) {
     Optional<ReviewStatus> review = context.review(event.review(), result);
     Optional<ReportTemplate> template = review.flatMap(found -> found.type().report());
@@ -54,7 +67,7 @@ record ReportValidator(
         readership.reportSigners(caseFile, context.assessment(), review.get(), template.get());
     if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireEditor(signers);
-      validateSection(saved, template.get());
+      validateSection(saved, content(review.get()));
     } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
       requireEditor(signers);
       requireReady(review.get(), template.get());
@@ -95,12 +108,30 @@ record ReportValidator(
     }
   }
 
-  private void validateSection(ReportEvent.ReportSectionSaved saved, ReportTemplate template) {
-    if (template.section(saved.section()).isEmpty()) {
+  private ReportContent content(ReviewStatus review) {
+    return ReportContent.of(context.framework(), context.assessment(), review, caseFile.journal());
+  }
+
+  private void validateSection(ReportEvent.ReportSectionSaved saved, ReportContent content) {
+    Optional<ReportTemplate.Section> section = content.template().section(saved.section());
+    if (section.isEmpty()) {
       result.addViolation(Reason.input("section", "This report has no such section."));
+      return;
     }
-    result.addViolation(
-        NarrativeCheck.optional(saved.answers(), ReportEvent.ReportSectionSaved.TEXT));
+    List<String> asked =
+        content.questions(section.get()).stream().map(question -> question.field().id()).toList();
+    for (String key : saved.answers().keySet()) {
+      result.addViolation(NarrativeCheck.optional(saved.answers(), key));
+      result.addViolation(
+          ReportEvent.ReportSectionSaved.questionOf(key)
+              .filter(question -> !asked.contains(question))
+              .map(
+                  question ->
+                      Reason.input(
+                              "answers",
+                              "This section does not ask one of the questions that you answered.")
+                          .withRemedy("Check its questions, and save it again.")));
+    }
   }
 
   private void requireSigner(boolean allowed) {
@@ -116,16 +147,28 @@ record ReportValidator(
               "review", "The report cannot be signed off until the decision is final."));
       return;
     }
-    ReportContent content =
-        new ReportContent(
-            template,
-            ReportStatus.of(review.review(), caseFile.journal()),
-            new ReviewAnswers(
-                context.framework(), context.assessment().facts(), review, caseFile.journal()),
-            context.assessment().plan());
+    ReportContent content = content(review);
+    for (ReportTemplate.Section section : template.sections()) {
+      content.unanswered(section).forEach(question -> requireAnswer(section, question));
+    }
     for (ReportTemplate.Section section : content.missing()) {
-      result.addViolation(
-          Reason.input(section.id(), "Write the section “" + section.name() + "”."));
+      if (!result.forbids(section.id())) {
+        result.addViolation(
+            Reason.input(section.id(), "Write the section “" + section.name() + "”."));
+      }
+    }
+  }
+
+  private void requireAnswer(ReportTemplate.Section section, PathwayQuestion question) {
+    if (ReportContent.isRequired(question)) {
+      result.addNewestRequirement(
+          Reason.of(
+              question.rule().orElseThrow().at(Enforcement.REFUSE),
+              section.id(),
+              "Answer “" + question.field().label() + "” in the section “" + section.name() + "”."),
+          Gaps.without(question));
+    } else if (question.rule().isPresent()) {
+      result.note(question.rule(), Gaps.without(question));
     }
   }
 

@@ -79,6 +79,11 @@ public record DocumentBinder(Assessment assessment, Journal journal) {
     Optional<Long> previous =
         documents.versions(document.get(), event.agency()).stream()
             .map(DocumentVersion::sequence)
+            .filter(
+                sequence ->
+                    journal.find(sequence).orElseThrow().event()
+                            instanceof FileEvent.FileAttached earlier
+                        && earlier.step().equals(event.step()))
             .reduce((earlier, later) -> later);
     return new FileEvent.FileAttached(
         event.review(),

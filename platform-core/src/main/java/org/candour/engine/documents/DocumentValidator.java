@@ -2,7 +2,6 @@ package org.candour.engine.documents;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FileEvent;
@@ -33,8 +32,7 @@ public record DocumentValidator(Assessment assessment, Journal journal, Validati
     boolean asked =
         file.review()
             .flatMap(assessment::review)
-            .flatMap(review -> ReviewDocument.find(review.type(), id))
-            .filter(document -> file.step().equals(Optional.of(document.step().id())))
+            .flatMap(review -> ReviewDocument.attachedAt(review.type(), file.step().orElse(""), id))
             .isPresent();
     if (!asked) {
       result.addViolation(

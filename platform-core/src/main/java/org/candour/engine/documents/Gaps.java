@@ -49,6 +49,8 @@ public final class Gaps {
   public static final String WITHOUT_CHAIR = "Recorded without a chair.";
   public static final String WITHOUT_CONTENT = "Recorded without any information or file.";
 
+  public static final String WITHOUT_REPORT = "Recorded without a signed-off or attached report.";
+
   private static final Field HOW =
       new Field(
           ActionPlanEvent.Recommended.HOW,
@@ -150,7 +152,10 @@ public final class Gaps {
           .anyMatch(
               later ->
                   later.sequence() > known.sequence()
-                      && later.event() instanceof ReportEvent.ReportSubmitted again
+                      && later.event() instanceof ReportEvent again
+                      && (again instanceof ReportEvent.ReportSubmitted
+                          || again instanceof ReportEvent.ReportRedirected
+                          || hasFlag(later, gap.description()))
                       && again.review().equals(report.review()));
     }
     if (gap.description().equals(WITHOUT_CONTENT)) {
@@ -179,6 +184,9 @@ public final class Gaps {
     if (step.isEmpty()) {
       return false;
     }
+    if (gap.description().equals(WITHOUT_REPORT)) {
+      return !lacksReport(review.get(), step.get(), journal);
+    }
     if (gap.description().startsWith(WITHOUT_CONTACTS)) {
       return step.get().isDone()
           && journal
@@ -194,6 +202,28 @@ public final class Gaps {
                     new Comments(review.get().review(), document.field().id(), journal.known())
                             .unanswered()
                         == 0);
+  }
+
+  /** Whether a step was recorded without the report that it sends, and none has been supplied. */
+  public static boolean lacksReport(ReviewStatus review, StepStatus step, Journal journal) {
+    Optional<KnownEntry> sent =
+        step.sequence().flatMap(journal::find).filter(entry -> hasFlag(entry, WITHOUT_REPORT));
+    return sent.isPresent()
+        && !step.doneOutside()
+        && !ReviewDocuments.of(review, journal).hasOutsideReport()
+        && journal
+            .active()
+            .filter(later -> later.sequence() > sent.get().sequence())
+            .noneMatch(
+                later ->
+                    later.event() instanceof ReportEvent.ReportSignedOff signed
+                        && signed.review().equals(review.review()));
+  }
+
+  private static boolean hasFlag(KnownEntry known, String description) {
+    return known.entry().verdict().marks().stream()
+        .map(EntryFlag::says)
+        .anyMatch(description::equals);
   }
 
   private static boolean isReleased(KnownEntry known, Journal journal) {

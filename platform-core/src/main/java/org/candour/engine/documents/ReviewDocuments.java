@@ -56,6 +56,14 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .reduce((earlier, later) -> later);
   }
 
+  /** Whether a report that was approved outside the service is attached. */
+  public boolean hasOutsideReport() {
+    return versions().stream()
+        .anyMatch(
+            version ->
+                version.document().equals(ReviewDocument.OUTSIDE_REPORT) && !version.isErased());
+  }
+
   /** A withdrawn version keeps its number, because a comment or a decision may name it. */
   int nextNumber(String document, Optional<String> agency) {
     return 1

@@ -1,5 +1,6 @@
 package org.candour.engine.reports;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -7,16 +8,30 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Prefill;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Enforcement;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Journal;
 
-/** Finds the sections of a review's report that are still empty, for its validator and its page. */
+/** Finds what a review's report still lacks, for its validator and its page. */
 public record ReportContent(
     ReportTemplate template, ReportStatus status, ReviewAnswers answers, ActionPlan plan) {
+
+  /** Reads a review's report from the whole journal. */
+  public static ReportContent of(
+      Framework framework, Assessment assessment, ReviewStatus review, Journal journal) {
+    return new ReportContent(
+        review.type().report().orElseThrow(),
+        ReportStatus.of(review.review(), journal),
+        new ReviewAnswers(framework, assessment.facts(), review, journal),
+        assessment.plan());
+  }
 
   /** Returns the required sections that are empty. */
   public List<ReportTemplate.Section> missing() {
@@ -26,28 +41,67 @@ public record ReportContent(
   }
 
   public boolean isEmpty(ReportTemplate.Section section) {
-    if (!questions(section).isEmpty()) {
-      return status.savedText(section.id()).isEmpty() || !hasText(section);
-    }
-    return !hasText(section) && (section.needsText() || !hasTables(section));
+    return !hasText(section) && !hasAnswer(section) && (section.needsText() || !hasTables(section));
   }
 
   /**
-   * Returns the required questions that the policy leaves to this section, unless an integration
-   * answered them at their step. Text drafted from other answers does not answer them.
+   * Returns the questions that the policy leaves to this section, unless an integration answered
+   * them at their step. Neither the section's text nor an answer to another question answers them.
    */
   public List<PathwayQuestion> questions(ReportTemplate.Section section) {
-    return answers.review().steps().stream()
-        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
-        .flatMap(this::leftToReport)
-        .filter(question -> section.answers().contains(question.field().id()))
-        .filter(question -> answers.to(question.field().id(), template).findAny().isEmpty())
+    List<PathwayQuestion> left =
+        answers.review().steps().stream()
+            .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+            .flatMap(this::leftToReport)
+            .sorted(Comparator.comparing(question -> !isRequired(question)))
+            .toList();
+    return section.answers().stream()
+        .distinct()
+        .filter(id -> isAskedIn(section, id))
+        .flatMap(id -> left.stream().filter(question -> question.field().id().equals(id)).limit(1))
         .toList();
+  }
+
+  /** A question that several sections draw on is asked once. */
+  private boolean isAskedIn(ReportTemplate.Section section, String question) {
+    return template.sections().stream()
+        .filter(other -> !other.optional() && other.answers().contains(question))
+        .findFirst()
+        .equals(Optional.of(section));
+  }
+
+  /** Returns the answer that was saved in the report. */
+  public Optional<Value> answer(PathwayQuestion question) {
+    return Optional.ofNullable(status.answers().get(question.field().id()))
+        .filter(answer -> !(answer instanceof Value.Nil));
+  }
+
+  public List<PathwayQuestion> unanswered(ReportTemplate.Section section) {
+    return questions(section).stream().filter(question -> answer(question).isEmpty()).toList();
+  }
+
+  /** Whether sign-off needs its answer. A reason for having none can be given as the answer. */
+  public static boolean isRequired(PathwayQuestion question) {
+    return question.rule().filter(rule -> rule.level().compareTo(Enforcement.WARN) < 0).isPresent();
+  }
+
+  private boolean hasAnswer(ReportTemplate.Section section) {
+    return questions(section).stream().anyMatch(question -> answer(question).isPresent());
   }
 
   private Stream<PathwayQuestion> leftToReport(StepStatus step) {
     return step.step().questions().stream()
-        .filter(question -> question.isAnsweredInReport() && question.rule().isPresent())
+        .filter(PathwayQuestion::isAnsweredInReport)
+        .filter(
+            question ->
+                answers
+                    .of(step)
+                    .noneMatch(
+                        given ->
+                            given.field().equals(question.field())
+                                || question
+                                    .unlessAnswered()
+                                    .equals(Optional.of(given.field().id()))))
         .filter(question -> question.concerns(step.outcome().orElse(""), answers.facts()))
         .filter(
             question ->
@@ -66,7 +120,8 @@ public record ReportContent(
    * referral and the agencies said is material for that text, and proves nothing about the report.
    */
   public boolean isWritten(ReportTemplate.Section section) {
-    return hasText(section, answer -> answer.origin() == ReviewAnswer.Origin.DECISION);
+    return hasAnswer(section)
+        || hasText(section, answer -> answer.origin() == ReviewAnswer.Origin.DECISION);
   }
 
   /** Returns the actions that the report lists. */

@@ -17,6 +17,7 @@ import org.candour.engine.assessment.StepStatus;
  * The progress of a review's report, read from the journal.
  *
  * @param edits the latest saved entry of each section, by section id
+ * @param answers the latest answer that was saved to each question, by question id
  * @param submission the latest submission, unless a section has been saved since
  * @param response the chair's sign-off or request for changes to the latest submission
  * @param submittedBy who last sent it for sign-off
@@ -25,6 +26,7 @@ import org.candour.engine.assessment.StepStatus;
  */
 public record ReportStatus(
     Map<String, JournalEntry> edits,
+    Map<String, Value> answers,
     Optional<JournalEntry> submission,
     Optional<JournalEntry> response,
     Optional<PersonId> submittedBy,
@@ -33,6 +35,7 @@ public record ReportStatus(
 
   public ReportStatus {
     edits = Map.copyOf(edits);
+    answers = Map.copyOf(answers);
   }
 
   /** The stages of a report. */
@@ -45,6 +48,7 @@ public record ReportStatus(
 
   public static ReportStatus of(String review, List<JournalEntry> journal) {
     Map<String, JournalEntry> edits = new HashMap<>();
+    Map<String, Value> answers = new HashMap<>();
     Optional<JournalEntry> submission = Optional.empty();
     Optional<JournalEntry> response = Optional.empty();
     Optional<PersonId> submittedBy = Optional.empty();
@@ -56,6 +60,12 @@ public record ReportStatus(
       }
       if (event instanceof ReportEvent.ReportSectionSaved saved) {
         edits.put(saved.section(), entry);
+        saved
+            .answers()
+            .forEach(
+                (key, answer) ->
+                    ReportEvent.ReportSectionSaved.questionOf(key)
+                        .ifPresent(question -> answers.put(question, answer.open())));
         submission = Optional.empty();
         // a request for changes stays on show while the changes are made
         response = response.filter(ReportStatus::requestsChanges);
@@ -77,7 +87,7 @@ public record ReportStatus(
     }
     boolean signed = response.filter(entry -> !requestsChanges(entry)).isPresent();
     return new ReportStatus(
-        edits, submission, response, submittedBy, everSigned && !signed, redirection);
+        edits, answers, submission, response, submittedBy, everSigned && !signed, redirection);
   }
 
   /** Whether it was redirected from its usual signer, and then signed off. */

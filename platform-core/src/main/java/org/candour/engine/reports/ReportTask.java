@@ -173,7 +173,7 @@ public record ReportTask(
 
   /**
    * Returns the task, for any user, that must be done before a decided review's report is sent.
-   * Empty once it is signed off.
+   * Empty once the {@link SendingRule} is met.
    */
   public static Optional<String> outstanding(ReviewStatus review, List<JournalEntry> journal) {
     ReportStatus.State state = ReportStatus.of(review.review(), journal).state();
@@ -186,7 +186,7 @@ public record ReportTask(
     return review
         .type()
         .report()
-        .filter(template -> state != ReportStatus.State.SIGNED_OFF)
+        .filter(template -> !SendingRule.isMet(review, journal))
         .filter(template -> ReportStatus.isDecided(review, template))
         .filter(template -> !wasSentOutside(review, template))
         .map(template -> verb + template.nameInSentence());

@@ -17,11 +17,15 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.CommentTask;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.retention.RetentionStatus;
 
 /**
  * Derives the tasks that are given to a person by name: on reports, publications, drafts and
@@ -34,7 +38,9 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
 
   List<Task> all() {
     List<Task> tasks = new ArrayList<>();
-    assessment.reviews().forEach(review -> report(review).ifPresent(tasks::add));
+    assessment
+        .reviews()
+        .forEach(review -> report(review).or(() -> missingReport(review)).ifPresent(tasks::add));
     ReleaseStatus.all(caseFile.journal())
         .forEach(release -> release(release).map(this::withDateOfStep).ifPresent(tasks::add));
     tasks.addAll(sections());
@@ -64,6 +70,33 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                                     Task.Kind.CHANGE_REPORT,
                                     TaskOwner.of(person, "the author"),
                                     ReportEvent.class)));
+  }
+
+  /** Recording a report as sent does not end the task of preparing it. */
+  private Optional<Task> missingReport(ReviewStatus review) {
+    List<StepStatus> sending =
+        review.type().report().stream()
+            .flatMap(report -> report.sentAt().stream())
+            .flatMap(id -> review.step(id).stream())
+            .toList();
+    if (sending.stream().anyMatch(ReviewProgress::isActionable)) {
+      return Optional.empty(); // that step has the task
+    }
+    return sending.stream()
+        .filter(step -> Gaps.lacksReport(review, step, caseFile.journal()))
+        .findFirst()
+        .filter(
+            step ->
+                assessment.mistake().isEmpty()
+                    && RetentionStatus.ended(caseFile.journal()).isEmpty())
+        .map(
+            step ->
+                new TaskFactory(review, step)
+                    .task(
+                        Task.Kind.PREPARE_REPORT,
+                        TaskOwner.BUSINESS_UNIT,
+                        "Prepare or attach the "
+                            + review.type().report().orElseThrow().nameInSentence()));
   }
 
   private Optional<Task> release(ReleaseStatus release) {

@@ -23,6 +23,7 @@ import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -170,7 +171,7 @@ public record CaseEntryFormatter(
         .filter(id -> !id.equals(Disagreement.PROPOSED) || Disagreement.in(entry.event()).isEmpty())
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
         .sorted()
-        .map(this::builtInField)
+        .map(id -> reportAnswer(framework, id).orElseGet(() -> builtInField(id)))
         .forEach(fields::add);
     if (entry.event() instanceof ProgressEvent.StepDone
         || entry.event() instanceof CorrectionEvent.Corrected) {
@@ -178,6 +179,16 @@ public record CaseEntryFormatter(
       fields.replaceAll(field -> restricted.labelled(entry.sequence(), field));
     }
     return fields;
+  }
+
+  /** An answer in a report is labelled with its question. */
+  private static Optional<Field> reportAnswer(Framework framework, String id) {
+    return ReportEvent.ReportSectionSaved.questionOf(id)
+        .flatMap(framework::field)
+        .map(
+            question ->
+                new Field(
+                    id, question.label(), Optional.empty(), FieldKind.NARRATIVE, List.of(), true));
   }
 
   /** Creates a field for a built-in answer, such as a reason, that no framework defines. */

@@ -47,7 +47,7 @@ record FileEntryFormatter(CaseNames names) {
   private String documentName(FileAttached file, String id) {
     return file.review()
         .flatMap(names.assessment()::review)
-        .flatMap(review -> ReviewDocument.find(review.type(), id))
+        .flatMap(review -> ReviewDocument.attachedAt(review.type(), file.step().orElse(""), id))
         .map(document -> "“" + document.name() + "”")
         .orElse("a document");
   }

@@ -46,7 +46,11 @@ public final class FrameworkNames {
 
   /** Returns the label of a fact or question. */
   public static String field(Framework framework, String id) {
-    return framework.field(id).map(Field::label).orElseGet(() -> builtInLabel(id));
+    return framework
+        .field(id)
+        .or(() -> ReportEvent.ReportSectionSaved.questionOf(id).flatMap(framework::field))
+        .map(Field::label)
+        .orElseGet(() -> builtInLabel(id));
   }
 
   /** Returns the label of a built-in answer that no framework defines. */

@@ -15,13 +15,18 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CommissionEvent.CostKind;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.people.AppointmentValidationResult;
+import org.candour.engine.validation.Ruling;
 
 /** Parses and runs the example actions for a review's candidates, reviewer and costs. */
 final class CommissionActions {
@@ -100,12 +105,7 @@ final class CommissionActions {
               Map.of(CommissionEvent.DESCRIPTION, INVENTED)));
     }
     if (action.command() instanceof ExampleCommand.Propose propose) {
-      Map<String, Value> answers = new HashMap<>();
-      Candidate.criteria(step, run.facts())
-          .forEach(
-              criterion ->
-                  answers.put(
-                      criterion.field().id(), new Value.YesNo(!criterion.mustBe().contains("no"))));
+      Map<String, Value> answers = meetingCriteria(step, run);
       answers.keySet().removeAll(propose.answers().without());
       answers.putAll(propose.answers().given());
       answers.put(CommissionEvent.NAME, new Value.Text(propose.name()));
@@ -160,5 +160,83 @@ final class CommissionActions {
             action,
             action.by().orElseGet(() -> run.holderOf(step.owner())),
             candidate.appointment(step, stepDone, role.commission(), given)));
+  }
+
+  private static Map<String, Value> meetingCriteria(Step step, ExampleRun run) {
+    Map<String, Value> answers = new HashMap<>();
+    for (PathwayQuestion criterion : Candidate.criteria(step, run.facts())) {
+      answers.put(criterion.field().id(), new Value.YesNo(!criterion.mustBe().contains("no")));
+    }
+    return answers;
+  }
+
+  /** Completes the appointing step as a user does: records a candidate, then appoints them. */
+  static EngineReply appointByDefault(
+      ExampleActionRunner runner,
+      ExampleAction action,
+      Step.Obligation step,
+      ProgressEvent.StepDone done) {
+    ExampleRun run = runner.run();
+    String owner = action.by().orElseGet(() -> run.holderOf(step.owner()));
+    if (omitsRequiredName(step, done, run)) {
+      return runner.submit(action, owner, done);
+    }
+    Map<String, Value> details = meetingCriteria(step, run);
+    details.put(
+        CommissionEvent.NAME,
+        chosenName(run, runner.type(action)).orElse(DefaultAnswerGenerator.NAME));
+    boolean wasOpen = run.step(runner.type(action), step.id()).state() == StepStatus.State.OPEN;
+    Ruling proposed =
+        run.submit(
+            action.preparation(),
+            run.businessUnitMember(),
+            List.of(
+                new CommissionEvent.CandidateRecorded(
+                    done.review(), step.id(), done.answer(), 0, details)));
+    if (!(proposed instanceof Ruling.Admitted admitted)) {
+      return EngineReply.of(proposed);
+    }
+    if (wasOpen) {
+      // Having a candidate can call for further steps, such as considering the quotes.
+      new PrerequisiteRunner(runner, action, new ExampleCommand.Reach(step.id(), Map.of())).reach();
+    }
+    long candidate = admitted.entries().get(0).sequence();
+    HoldsReviewRole role =
+        new HoldsReviewRole(step.appoints().orElseThrow(), "commission-" + candidate);
+    run.commissionHolders(role);
+    JournalEvent appointed =
+        new CommissionEvent.ReviewerAppointed(
+            done.review(),
+            step.id(),
+            role.post(),
+            role.commission(),
+            candidate,
+            Map.of(CommissionEvent.REASON, INVENTED));
+    return EngineReply.of(run.submit(action, owner, List.of(appointed, done)));
+  }
+
+  /** Returns the candidate whom an earlier step chose, if one did. */
+  private static Optional<Value> chosenName(ExampleRun run, String type) {
+    for (StepStatus step : run.status(type).steps()) {
+      Optional<Value> name =
+          step.step()
+              .choiceOfCandidate()
+              .flatMap(
+                  question ->
+                      step.sequence()
+                          .flatMap(run.caseFile().journal()::find)
+                          .map(entry -> entry.event().answers().get(question.field().id())));
+      if (name.isPresent()) {
+        return name;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean omitsRequiredName(Step step, ProgressEvent.StepDone done, ExampleRun run) {
+    return step.questions().stream()
+        .filter(question -> question.field().kind() == FieldKind.PERSON)
+        .filter(question -> question.applies(done.answer().orElse(""), run.facts()))
+        .anyMatch(question -> question.validate(done.answers()).isPresent());
   }
 }

@@ -16,6 +16,8 @@ import org.candour.domain.time.OnDate;
 
 /** Supplies a default answer for each required question that an example omits. */
 record DefaultAnswerGenerator(Facts facts, LocalDate today) {
+  static final Value NAME = new Value.Text("Invented Person");
+
   private static final int YEARS_PUBLIC = 10;
 
   Map<String, Value> of(
@@ -58,7 +60,7 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
       case DAY, MOMENT -> new Value.Moment(new OnDate(today));
       case NUMBER -> new Value.Whole(1);
       case MONEY -> new Value.Money(100);
-      case PERSON -> new Value.Text("Invented Person");
+      case PERSON -> NAME;
       case CASES -> new Value.Text("XX-2026-0001");
       case DOCUMENT -> new Value.NotKnown();
       case TEXT, NARRATIVE -> new Value.Text("Invented.");

@@ -37,4 +37,9 @@ record ExampleAction(
       ExampleCommand command) {
     this(location, at, by, happened, why, review, command, Set.of());
   }
+
+  /** Returns the action for what a user does first: done now, and without a reason to depart. */
+  ExampleAction preparation() {
+    return new ExampleAction(location, at, by, Optional.empty(), Optional.empty(), review, command);
+  }
 }

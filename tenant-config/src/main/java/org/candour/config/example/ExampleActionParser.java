@@ -99,12 +99,18 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
   private ExampleCommand ofStep(YamlSection section, Optional<String> review) {
     if (section.has("do")) {
       Optional<Step> step = step(section, "do", review);
+      boolean sendsReport =
+          readers
+              .review(review)
+              .flatMap(ReviewType::report)
+              .filter(report -> report.sentAt().contains(id(step)))
+              .isPresent();
       return new ExampleCommand.Do(
           id(step),
           readers.optionalReference(section, "answer", "answer", answers(step)),
           readers.optionalReference(
               section, "agency", "agency", readers.framework().agencies().keySet()),
-          answers(section, questions(step)));
+          answers(section, questions(step), sendsReport));
     }
     if (section.has("decide")) {
       Optional<Step> step = step(section, "decide", review);
@@ -172,6 +178,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           id(step(section, "reach", review)), readers.texts(section, "taking"));
     }
     return DocumentActions.parse(readers, section, review)
+        .or(() -> ReportActions.parse(readers, section, review))
         .or(() -> CommissionActions.parse(readers, section, review))
         .orElseGet(() -> new NonReviewActionParser(readers).parse(section));
   }
@@ -194,10 +201,18 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
   }
 
   private ExampleCommand.Answers answers(YamlSection section, List<PathwayQuestion> questions) {
+    return answers(section, questions, false);
+  }
+
+  private ExampleCommand.Answers answers(
+      YamlSection section, List<PathwayQuestion> questions, boolean sendsReport) {
+    Set<String> omissible = new LinkedHashSet<>(ExampleParseContext.fields(questions).keySet());
+    if (sendsReport) {
+      omissible.add(ReportActions.THE_REPORT);
+    }
     return new ExampleCommand.Answers(
         readers.values(section, "answers", ExampleParseContext.fields(questions)),
-        readers.set(
-            section, "without", "question", ExampleParseContext.fields(questions).keySet()));
+        readers.set(section, "without", "question", omissible));
   }
 
   private Optional<ExampleCommand.Meeting> optionalMeeting(YamlSection section) {

@@ -15,6 +15,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -23,6 +24,8 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.challenges.Challenge;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.validation.Ruling;
 
@@ -72,6 +75,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     if (command instanceof ExampleCommand.OnDocument onDocument) {
       return DocumentActions.run(this, action, onDocument);
     }
+    if (command instanceof ExampleCommand.SignOff signOff) {
+      return ReportActions.run(this, action, signOff);
+    }
     if (command instanceof ExampleCommand.Access access) {
       return new AccessActionRunner(access).of(this, action);
     }
@@ -112,7 +118,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     }
     if (command instanceof ExampleCommand.Endorse endorse) {
       Step step = step(action, endorse.step());
-      supplyDocuments(action, step, endorse.outcome(), Optional.empty(), endorse.answers());
+      prepare(action, step, endorse.outcome(), Optional.empty(), endorse.answers());
       Map<String, Value> answers = withDefaultAnswers(step, endorse.outcome(), endorse.answers());
       if (step.withoutMeeting() && endorse.meeting().isEmpty() && action.happened().isEmpty()) {
         return new ExampleResponses(run, action)
@@ -262,7 +268,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             ? action.by().flatMap(run::agencyOf)
             : doCommand.agency();
     Optional<String> answer = doCommand.answer().or(() -> firstAnswer(step));
-    supplyDocuments(action, step, answer.orElse(""), agency, doCommand.answers());
+    prepare(action, step, answer.orElse(""), agency, doCommand.answers());
     agency.ifPresent(id -> new ExampleAudit(this, action).supplyForms(step, id));
     ExampleLists lists = new ExampleLists(this, action);
     lists.supplyPlan(step, answer.orElse(""), doCommand.answers());
@@ -278,16 +284,21 @@ record ExampleActionRunner(ExampleRun run, Example example) {
           run.businessUnitMember(),
           new ContactEvent.FamilyContactNamed(ExamplePeople.person(run.businessUnitMember())));
     }
-    return submit(
-        action,
-        agency.orElseGet(() -> run.holderOf(step.owner())),
+    ProgressEvent.StepDone done =
         new ProgressEvent.StepDone(
             review(action, step),
             doCommand.step(),
             agency,
             answer,
             withDefaultAnswers(step, answer.orElse(""), doCommand.answers()),
-            author(step)));
+            author(step));
+    if (step instanceof Step.Obligation duty && duty.appoints().isPresent()) {
+      return CommissionActions.appointByDefault(this, action, duty, done);
+    }
+    if (agency.isPresent() && ofCase(step.id()).isEmpty()) {
+      new ExampleDocuments(run, action, type(action)).supplyContent(step, done);
+    }
+    return submit(action, agency.orElseGet(() -> run.holderOf(step.owner())), done);
   }
 
   /** Names a colleague as the author of a return that must be approved before it is sent. */
@@ -305,7 +316,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
 
   private EngineReply decide(ExampleAction action, ExampleCommand.Decide decide) {
     Step step = step(action, decide.step());
-    supplyDocuments(action, step, decide.option(), Optional.empty(), decide.answers());
+    prepare(action, step, decide.option(), Optional.empty(), decide.answers());
     new ExampleLists(this, action).supplyPlan(step, decide.option(), decide.answers());
     Map<String, Value> answers = withDefaultAnswers(step, decide.option(), decide.answers());
     if (step.withoutMeeting() && decide.meeting().isEmpty() && action.happened().isEmpty()) {
@@ -325,12 +336,27 @@ record ExampleActionRunner(ExampleRun run, Example example) {
                 Optional.empty()));
   }
 
-  private void supplyDocuments(
+  /** Does what a user has to do first: answers any challenge, and attaches the documents. */
+  private void prepare(
       ExampleAction action,
       Step step,
       String outcome,
       Optional<String> agency,
       ExampleCommand.Answers answers) {
+    for (Challenge challenge : Challenges.in(run.caseFile(), run.status()).open()) {
+      if (challenge.concerns(review(action, step), step)) {
+        run.submit(
+            action.preparation(),
+            run.businessUnitMember(),
+            List.of(
+                new ScrutinyEvent.ChallengeAnswered(
+                    challenge.sequence(),
+                    Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Invented.")))));
+      }
+    }
+    if (ofCase(step.id()).isEmpty() && !answers.without().contains(ReportActions.THE_REPORT)) {
+      new ExampleDocuments(run, action, type(action)).supplyReport(step);
+    }
     if (step.questions().stream().anyMatch(PathwayQuestion::isDocument)) {
       new ExampleDocuments(run, action, type(action)).supply(step, outcome, agency, answers);
     }

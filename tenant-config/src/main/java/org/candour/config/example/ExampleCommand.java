@@ -164,6 +164,9 @@ sealed interface ExampleCommand {
    */
   record Reach(String step, Map<String, String> taking) implements ExampleCommand {}
 
+  /** Writes the review's report, leaving these questions unanswered, and has it signed off. */
+  record SignOff(Set<String> without) implements ExampleCommand {}
+
   /** An action on one of a review's documents. */
   record OnDocument(DocumentActions.Kind kind, String document) implements ExampleCommand {}
 

@@ -8,9 +8,12 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.documents.ReturnContent;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Ruling;
 
 /**
@@ -36,34 +39,54 @@ record ExampleDocuments(ExampleRun run, ExampleAction action, String type) {
     }
   }
 
+  /** Attaches a report approved elsewhere, if the step sends one and none is signed off. */
+  void supplyReport(Step step) {
+    run.status()
+        .review(run.review(type))
+        .filter(
+            review -> SendingRule.refusal(review, step.id(), run.caseFile().journal()).isPresent())
+        .flatMap(review -> ReviewDocument.outsideReport(review.type(), step.id()))
+        .ifPresent(
+            report ->
+                attach(step, Optional.of(report.id()), Optional.empty(), run.businessUnitMember()));
+  }
+
+  /** Attaches a file to a return that claims to have information, but answers no question. */
+  void supplyContent(Step step, ProgressEvent.StepDone sent) {
+    if (step instanceof Step.Obligation duty
+        && run.status()
+            .review(sent.review())
+            .filter(review -> ReturnContent.isExpected(sent, duty, review.type()))
+            .isPresent()
+        && !ReturnContent.isPresent(sent, run.caseFile().journal().known())) {
+      attach(step, Optional.empty(), sent.agency(), run.businessUnitMember());
+    }
+  }
+
   /** Attaches the next version of a document. */
   Ruling attach(String id, Optional<String> agency, String by) {
     ReviewDocument document =
         ReviewDocument.find(run.status(type).type(), id)
             .orElseThrow(
                 () -> new InvalidExampleException("The review has no document “" + id + "”."));
+    return attach(document.step(), Optional.of(id), agency, by);
+  }
+
+  private Ruling attach(Step step, Optional<String> document, Optional<String> agency, String by) {
+
     String hash = "%064x".formatted(run.caseFile().journal().size());
     JournalEvent event =
         new FileEvent.FileAttached(
             Optional.of(run.review(type)),
-            Optional.of(document.step().id()),
+            Optional.of(step.id()),
             agency,
             new AttachedFile(hash, "text/plain", 1, hash, Optional.empty()),
             Map.of(
                 AttachedFile.NAME,
-                new Value.Text(id + ".txt"),
+                new Value.Text(document.orElse(step.id()) + ".txt"),
                 AttachedFile.HASH,
                 new Value.Text(hash)),
-            Optional.of(FileEvent.VersionOf.next(id)));
-    ExampleAction now =
-        new ExampleAction(
-            action.location(),
-            action.at(),
-            action.by(),
-            Optional.empty(),
-            Optional.empty(),
-            action.review(),
-            action.command());
-    return run.submit(now, by, List.of(event));
+            document.map(FileEvent.VersionOf::next));
+    return run.submit(action.preparation(), by, List.of(event));
   }
 }

@@ -27,6 +27,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
+import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.validation.Ruling;
 
@@ -87,6 +88,8 @@ record ExampleMeetingRunner(ExampleRun run) {
         Engine.assess(run.bodyFile(body), id, run.now()).orElseThrow().items().get(0);
     Sitting sitting =
         item.sitting().voting(turnout().votes(meeting, item.sitting().present(), constitution));
+    run.declareFor(
+        action, new SittingReadiness(sitting).members().stream().map(Attendee::person).toList());
     Ruling ruling =
         run.submit(
             action, action.by().orElse(run.businessUnitMember()), List.of(does.apply(sitting)));

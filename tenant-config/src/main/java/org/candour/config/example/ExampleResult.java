@@ -25,7 +25,28 @@ public record ExampleResult(
     List<String> differences,
     Map<List<String>, Object> now,
     List<String> about,
-    Optional<String> barred) {
+    Optional<String> barred,
+    Status status) {
+  /** Whether an example was run, and what it showed. */
+  public enum Status {
+    PASSED,
+    FAILED,
+    NOT_RUN
+  }
+
+  /** Returns the result of an example that was not started within the time limit. */
+  static ExampleResult notRun(Example example) {
+    return new ExampleResult(
+        example.id(),
+        example.name(),
+        example.location(),
+        example.rules(),
+        List.of("This example was not run because the others took too long. Run fewer at a time."),
+        Map.of(),
+        List.of(),
+        Optional.empty(),
+        Status.NOT_RUN);
+  }
 
   ExampleResult(Example example, List<String> differences) {
     this(example, differences, Map.of(), List.of(), Optional.empty());
@@ -45,7 +66,8 @@ public record ExampleResult(
         differences,
         now,
         about,
-        barred);
+        barred,
+        differences.isEmpty() ? Status.PASSED : Status.FAILED);
   }
 
   public ExampleResult {
@@ -57,7 +79,11 @@ public record ExampleResult(
 
   /** Returns whether every expectation was met. */
   public boolean passed() {
-    return differences.isEmpty();
+    return status == Status.PASSED;
+  }
+
+  public boolean wasRun() {
+    return status != Status.NOT_RUN;
   }
 
   /** Returns a one-line summary. */

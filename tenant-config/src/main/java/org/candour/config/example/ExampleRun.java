@@ -14,17 +14,18 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -47,7 +48,6 @@ import org.candour.engine.people.Nomination;
 import org.candour.engine.people.VacantAgencyPost;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
-import org.candour.engine.validation.Strictness;
 
 /**
  * The in-memory state of a running example: one case, its bodies' meetings and the current time.
@@ -321,33 +321,42 @@ final class ExampleRun {
     EventTime happened = action.happened().orElse(new AtInstant(now));
     EntryBasis basis = action.happened().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT;
     Actor actor = new Actor(ExamplePeople.person(by), "somebody");
-    return new Proposal(
-        events,
-        happened,
-        now,
-        actor,
-        basis,
-        action.why(),
-        appointsByDefault(events) ? Strictness.LENIENT : Strictness.PARTIAL,
-        false);
+    return new Proposal(events, happened, now, actor, basis, action.why());
   }
 
-  /** An example need not appoint a reviewer: the post's default holder then acts. */
-  private boolean appointsByDefault(List<JournalEvent> events) {
-    return events.size() == 1
-        && events.get(0) instanceof ProgressEvent.StepDone done
-        && status()
-            .review(done.review())
-            .flatMap(review -> review.type().appointingStep())
-            .filter(step -> step.id().equals(done.step()) && !omitsRequiredName(step, done))
-            .isPresent();
+  /** Records the declarations that members owe before they vote, as the business unit would. */
+  void declareFor(ExampleAction action, List<PersonId> members) {
+    List<JournalEvent> declarations = new ArrayList<>();
+    for (PersonId member : members) {
+      if (Engine.mustDeclare(caseFile(), status(), member)) {
+        Set<String> owed = new HashSet<>();
+        Engine.outstandingDeclarations(caseFile(), status(), member)
+            .forEach(declaration -> owed.add(declaration.id()));
+        declarations.add(new AccessEvent.DeclarationsMade(member, owed));
+      }
+    }
+    if (!declarations.isEmpty()) {
+      submit(action.preparation(), businessUnitMember(), declarations);
+    }
   }
 
-  private boolean omitsRequiredName(Step step, ProgressEvent.StepDone done) {
-    return step.questions().stream()
-        .filter(question -> question.field().kind() == FieldKind.PERSON)
-        .filter(question -> question.applies(done.answer().orElse(""), facts()))
-        .anyMatch(question -> question.validate(done.answers()).isPresent());
+  /** Gives a review's role to those who hold its post in the example. */
+  void commissionHolders(HoldsReviewRole role) {
+    List<Appointment> all = new ArrayList<>(appointments.all());
+    appointments
+        .on(today())
+        .filter(held -> held.holding().equals(new HoldsPost(role.post())))
+        .forEach(
+            held ->
+                all.add(
+                    new Appointment(
+                        held.person(),
+                        held.agency(),
+                        role,
+                        ExamplePeople.LONG_AGO,
+                        Optional.empty())));
+    appointments = new Appointments(all);
+    lastAssessment = Optional.empty();
   }
 
   /** Returns a member of the business unit, who records on behalf of others. */

@@ -85,16 +85,10 @@ public final class ExampleSuite {
     ExampleRunner runner = runner(framework, calendar);
     long end = System.nanoTime() + timeLimit.toNanos();
     return all().stream()
-        .map(example -> System.nanoTime() < end ? runner.result(example) : notRun(example))
+        .map(
+            example ->
+                System.nanoTime() < end ? runner.result(example) : ExampleResult.notRun(example))
         .toList();
-  }
-
-  private static ExampleResult notRun(Example example) {
-    return new ExampleResult(
-        example,
-        List.of(
-            "This example was not run because the others took too long. Run fewer at a"
-                + " time."));
   }
 
   /**

@@ -154,6 +154,12 @@ public final class DraftPolicies {
   }
 
   private static Reason failing(ExampleResult result, FormErrorFormatter formatter) {
+    if (!result.wasRun()) {
+      return Reason.input(
+              "examples",
+              "The example “" + result.name() + "” was not run, because the others took too long.")
+          .withRemedy("Try again in a few minutes.");
+    }
     return Reason.input(
             "examples",
             "The example “"

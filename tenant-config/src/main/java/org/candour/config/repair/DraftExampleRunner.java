@@ -107,7 +107,7 @@ public record DraftExampleRunner(
             .toList());
   }
 
-  /** Returns all failures. An example not started within the time limit counts as one. */
+  /** Returns the examples that failed, and any that were not started within the time limit. */
   public List<ExampleResult> failing() {
     return examples.run(framework, calendar, TIME_LIMIT).stream()
         .filter(result -> !result.passed())

@@ -13,7 +13,7 @@ import org.candour.proof.ByteString;
  * refusal use this, so they always agree.
  *
  * @param frameworkErrors the validation errors in the examples
- * @param failing the examples that fail
+ * @param failing the examples that fail, or were not run
  */
 public record ExampleProblems(List<FrameworkError> frameworkErrors, List<ExampleResult> failing) {
   public ExampleProblems {
@@ -43,5 +43,10 @@ public record ExampleProblems(List<FrameworkError> frameworkErrors, List<Example
       PassingExamplesCache.add(key);
     }
     return problems;
+  }
+
+  /** Counts the examples that were not started within the time limit. */
+  public long notRun() {
+    return failing.stream().filter(result -> !result.wasRun()).count();
   }
 }

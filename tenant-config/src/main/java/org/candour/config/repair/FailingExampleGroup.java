@@ -25,14 +25,15 @@ public record FailingExampleGroup(String rule, List<ExampleResult> results) {
   }
 
   /**
-   * Groups failures by the rule that caused them, largest group first.
+   * Groups failures by the rule that caused them, largest group first. An example that was not run
+   * is in none, so it is never repaired or removed.
    *
    * @param changed the rules that differ between the draft and the previous version
    */
   public static List<FailingExampleGroup> groups(
       List<ExampleResult> failing, Collection<String> changed) {
     Map<String, List<ExampleResult>> groups = new LinkedHashMap<>();
-    for (ExampleResult result : failing) {
+    for (ExampleResult result : failing.stream().filter(ExampleResult::wasRun).toList()) {
       groups.computeIfAbsent(reason(result, changed), rule -> new ArrayList<>()).add(result);
     }
     return groups.entrySet().stream()

@@ -30,7 +30,8 @@ public record DraftReview(
    * text.
    */
   public boolean needsTextEditor() {
-    return !repair.problems().equals(ExampleProblems.none())
+    ExampleProblems problems = repair.problems();
+    return (!problems.frameworkErrors().isEmpty() || problems.failing().size() > problems.notRun())
         && questions.all().stream()
             .noneMatch(question -> question.kind() == DraftQuestion.Kind.EXAMPLES);
   }

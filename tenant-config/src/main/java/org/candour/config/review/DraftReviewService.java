@@ -91,6 +91,9 @@ public class DraftReviewService {
     CompletableFuture<DraftReview> result;
     synchronized (results) {
       result = results.computeIfAbsent(run, key -> CompletableFuture.supplyAsync(review, executor));
+      if (result.isDone() && result.join().repair().problems().notRun() > 0) {
+        results.remove(run); // the next request tries again
+      }
     }
     return result
         .thenApply(Optional::of)

@@ -91,7 +91,7 @@ final class ExamplePrompts {
                   at ->
                       PolicyPath.of(path).isWithin(at)
                           || PolicyPath.of(result.barred().orElse("")).isWithin(at));
-      if (!fixedWithAnother && layout.get().has(path)) {
+      if (result.wasRun() && !fixedWithAnother && layout.get().has(path)) {
         groups.computeIfAbsent(cause(result, changed), cause -> new ArrayList<>()).add(result);
       }
     }

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.ValidFrameworkFixture;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.repair.FailingExampleGroup;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,22 @@ class ExampleSuiteTest {
     ExampleResult result = only(example);
     assertEquals(1, result.differences().size(), result::summary);
     return result.differences().get(0);
+  }
+
+  @Test
+  void that_was_not_started_in_time_is_neither_a_failure_nor_offered_for_repair() {
+    FrameworkReadResult reading = read(REFERRED);
+
+    List<ExampleResult> results =
+        reading
+            .examples()
+            .run(
+                reading.framework().orElseThrow(),
+                BankHolidays.of("england-and-wales"),
+                Duration.ZERO);
+
+    assertEquals(ExampleResult.Status.NOT_RUN, results.get(0).status());
+    assertEquals(List.of(), FailingExampleGroup.groups(results, List.of()));
   }
 
   @Nested

@@ -27,10 +27,12 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -38,6 +40,7 @@ import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
@@ -177,6 +180,19 @@ final class CaseDriver {
       journal.addAll(admitted.entries());
     }
     return ruling;
+  }
+
+  /** Attaches a report that was approved elsewhere to the step that sends it. */
+  CaseDriver attachesReport(String step) {
+    String hash = "0".repeat(64);
+    return does(
+        new FileEvent.FileAttached(
+            Optional.of(REVIEW),
+            Optional.of(step),
+            Optional.empty(),
+            new AttachedFile(hash, "text/plain", 1, hash, Optional.empty()),
+            Map.of(AttachedFile.NAME, text("Report.txt"), AttachedFile.HASH, text(hash)),
+            Optional.of(FileEvent.VersionOf.next(ReviewDocument.OUTSIDE_REPORT))));
   }
 
   /** Records a candidate who meets every criterion, and appoints them. */

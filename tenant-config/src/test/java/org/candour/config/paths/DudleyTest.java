@@ -109,7 +109,9 @@ class DudleyTest {
   @Test
   void a_reviewer_is_commissioned_once_the_national_panel_has_endorsed() {
     decide("2026-03-12", "cspr");
-    path.by("social-worker").does(path.done("template-to-panel"));
+    path.by("social-worker")
+        .attachesReport("template-to-panel")
+        .does(path.done("template-to-panel"));
     String early = path.refused(path.done("reviewer-commissioned"));
     assertTrue(early.contains("DU-I-02"), early);
     path.by("business-manager").does(path.answers("national-panel", "endorses", Map.of()));
@@ -129,7 +131,9 @@ class DudleyTest {
   @Test
   void a_review_that_the_national_panel_accepts_as_complete_needs_no_reviewer() {
     decide("2026-03-12", "cspr");
-    path.by("social-worker").does(path.done("template-to-panel"));
+    path.by("social-worker")
+        .attachesReport("template-to-panel")
+        .does(path.done("template-to-panel"));
     path.by("business-manager")
         .does(path.answers("national-panel", "accepts-as-complete", Map.of()));
     assertEquals(State.NOT_ASKED, path.step("reviewer-commissioned").state());

@@ -128,7 +128,7 @@ class KentTest {
     decide("lcspr", answers(Map.of()));
     String refused = path.by("designated-nurse").refused(sent());
     assertTrue(refused.contains("KE-B-03"), refused);
-    path.on("2026-04-16").by(chair()).does(sent());
+    path.on("2026-04-16").by(chair()).attachesReport("outcome-to-panel").does(sent());
     assertEquals(State.MET, path.step("outcome-to-panel").state());
   }
 

@@ -2,6 +2,7 @@ package org.candour.web.cases;
 
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Gaps;
@@ -35,6 +36,10 @@ final class GapLinks {
       return Optional.of(base + "/publication");
     } else if (description.startsWith(Gaps.WITHOUT_CONTACTS)) {
       return Optional.of(base + "/contacts");
+    } else if (description.equals(Gaps.WITHOUT_REPORT)) {
+      return gap.step().map(step -> ReviewUrls.report(base, step.review()));
+    } else if (gap.entry().event() instanceof ReportEvent report) {
+      return Optional.of(ReviewUrls.report(base, report.review()));
     } else if (gap.skipped().isPresent()) {
       return Optional.of(base + "/steps");
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.ReportCommand;
 
@@ -48,11 +49,28 @@ public final class ReportCommandParser {
 
   private static ReportCommand section(JsonRequest json, String review, Optional<String> text) {
     return new ReportCommand.SaveReportSection(
-        review, json.text("section"), text, json.optionalSequenceNumber("revision").orElse(0L));
+        review,
+        json.text("section"),
+        text,
+        json.optionalSequenceNumber("revision").orElse(0L),
+        text.isPresent() ? answers(json) : Map.of());
   }
 
   private static ReportCommand placeholder(JsonRequest json, String review) {
     json.ignoreUnknownFields();
     return new ReportCommand.SubmitReport(review, Optional.empty());
+  }
+
+  private static Map<String, String> answers(JsonRequest json) {
+    Set<String> questions = json.map("answers").keySet();
+    return json.optionalObject(
+            "answers",
+            given ->
+                questions.stream()
+                    .collect(
+                        Collectors.toMap(
+                            question -> question,
+                            question -> given.optionalNarrative(question).orElse(""))))
+        .orElse(Map.of());
   }
 }

@@ -10,6 +10,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -17,9 +18,11 @@ import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.document.pdf.GeneratedPaper;
+import org.candour.engine.validation.Strictness;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
@@ -30,10 +33,7 @@ import org.candour.http.MaxBodySize;
 @RequestScoped
 public class ReportResource extends AbstractResource {
 
-  private static final OutcomeResponses<ReportView> RESPONSES =
-      new OutcomeResponses<>(ReportResponse::of, report -> report.caseView().tag());
-
-  private static final int MAX_BODY_BYTES = 128 * 1024;
+  private static final int MAX_BODY_BYTES = 512 * 1024;
 
   @Inject ReportService reportService;
 
@@ -42,7 +42,7 @@ public class ReportResource extends AbstractResource {
 
   @GET
   public Response read() {
-    return RESPONSES
+    return responses()
         .ok(reportService.view(user(), reference, review).orElseThrow(ProblemException::notFound))
         .build();
   }
@@ -57,7 +57,8 @@ public class ReportResource extends AbstractResource {
     ReportCommand command = ReportCommandParser.read(json, review);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return RESPONSES.toResponse(reportService.execute(user, reference, command, options));
+    return responses()
+        .toResponse(reportService.execute(user, reference, keepingText(command), options));
   }
 
   @GET
@@ -78,5 +79,27 @@ public class ReportResource extends AbstractResource {
 
   private GeneratedPaper paper() {
     return reportService.paper(user(), reference, review).orElseThrow(ProblemException::notFound);
+  }
+
+  /** A request that only answers questions does not clear the section's text. */
+  private ReportCommand keepingText(ReportCommand command) {
+    if (!(command instanceof ReportCommand.SaveReportSection save)
+        || save.answers().isEmpty()
+        || !save.text().orElse("").isEmpty()) {
+      return command;
+    }
+    Optional<String> text =
+        reportService
+            .view(user(), reference, review)
+            .flatMap(report -> report.section(save.section()))
+            .map(ReportSection::text);
+    return new ReportCommand.SaveReportSection(
+        review, save.section(), text, save.revision(), save.answers());
+  }
+
+  private OutcomeResponses<ReportView> responses() {
+    Strictness strictness = commandOptions().strictness();
+    return new OutcomeResponses<>(
+        report -> ReportResponse.of(report, strictness), report -> report.caseView().tag());
   }
 }

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.validation.Strictness;
 
 /** A review's report as visible to the caller. */
 public record ReportResponse(
@@ -62,6 +65,23 @@ public record ReportResponse(
   /** A table that is built from the record. */
   public record TableResponse(String name, List<String> columns, List<List<String>> rows) {}
 
+  /** A question that the policy leaves to a section. */
+  public record QuestionResponse(
+      String question,
+      String name,
+      Optional<String> hint,
+      boolean required,
+      Optional<String> answer) {
+    static QuestionResponse of(ReportQuestion question) {
+      return new QuestionResponse(
+          question.id(),
+          question.label(),
+          question.hint(),
+          question.required(),
+          Optional.of(question.answer()).filter(answer -> !answer.isEmpty()));
+    }
+  }
+
   /** One section. */
   public record SectionResponse(
       String section,
@@ -72,9 +92,15 @@ public record ReportResponse(
       String text,
       Optional<Long> revision,
       Optional<ActResponse> edited,
-      List<GapResponse> gaps) {
+      List<GapResponse> gaps,
+      List<QuestionResponse> questions) {
 
-    static SectionResponse of(ReportSection section) {
+    static SectionResponse of(ReportSection section, Strictness strictness) {
+      // A released client cannot answer the questions, so they do not hold it back.
+      List<SectionGap> excused =
+          strictness == Strictness.FULL
+              ? List.of()
+              : section.questions().stream().flatMap(question -> question.gap().stream()).toList();
       return new SectionResponse(
           section.id(),
           section.template().name(),
@@ -86,11 +112,14 @@ public record ReportResponse(
           section.text(),
           Optional.of(section.revision()).filter(revision -> revision > 0),
           section.edit().map(ActResponse::of),
-          section.gaps().stream().map(gap -> new GapResponse(gap.text(), gap.blocking())).toList());
+          section.gaps().stream()
+              .map(gap -> new GapResponse(gap.text(), gap.blocking() && !excused.contains(gap)))
+              .toList(),
+          section.questions().stream().map(QuestionResponse::of).toList());
     }
   }
 
-  static ReportResponse of(ReportView report) {
+  static ReportResponse of(ReportView report, Strictness strictness) {
     return new ReportResponse(
         report.template().name(),
         report.template().recipient(),
@@ -102,7 +131,7 @@ public record ReportResponse(
         report.status().awaitedChair().map(PersonId::value),
         report.signOff().map(ActResponse::of),
         report.requestedChanges(),
-        report.sections().stream().map(SectionResponse::of).toList(),
+        report.sections().stream().map(section -> SectionResponse.of(section, strictness)).toList(),
         signers(report, report.signers()),
         report.canEdit(),
         report.canSignOff(),

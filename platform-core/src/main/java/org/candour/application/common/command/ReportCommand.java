@@ -1,6 +1,9 @@
 package org.candour.application.common.command;
 
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
@@ -14,11 +17,26 @@ public sealed interface ReportCommand extends Command {
    *
    * @param text empty to discard the edits and draft the section from the record again
    * @param revision the revision that the text is based on; a later one makes the command fail
+   * @param answers to the section's questions, by id; those left out are kept, and a blank clears
+   *     one
    */
   @Stored("SaveReportSection")
   @CommandLabel("Save a section of a report")
-  record SaveReportSection(String review, String section, Optional<String> text, long revision)
-      implements ReportCommand {}
+  record SaveReportSection(
+      String review,
+      String section,
+      Optional<String> text,
+      long revision,
+      Map<String, String> answers)
+      implements ReportCommand {
+    public SaveReportSection {
+      answers = answers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(answers));
+    }
+
+    public SaveReportSection(String review, String section, Optional<String> text, long revision) {
+      this(review, section, text, revision, Map.of());
+    }
+  }
 
   /**
    * Sends the report for sign-off.

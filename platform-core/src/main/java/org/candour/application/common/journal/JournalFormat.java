@@ -30,6 +30,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.SealedTypes;
 import org.candour.application.common.command.StoredNames;
@@ -141,6 +142,7 @@ public final class JournalFormat {
             .addMixIn(ScrutinyEvent.ScrutinyNoted.class, ScrutinyNoteMixin.class)
             .addMixIn(ScrutinyCommand.NoteScrutiny.class, ScrutinyNoteMixin.class)
             .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
+            .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
@@ -236,6 +238,12 @@ public final class JournalFormat {
   interface ReportSubmittedMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Integer> layout();
+  }
+
+  /** Omits empty answers, to match requests serialised before the field existed. */
+  interface SaveSectionMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, String> answers();
   }
 
   /** Omits an absent audit, to match entries written before the field existed. */

@@ -10,6 +10,7 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -38,7 +39,7 @@ public final class RollingUpgrade {
   private RollingUpgrade() {}
 
   static void requireReadable(JournalEntry entry, Store.Tx tx) {
-    boolean isNew = NEW_EVENTS.contains(entry.event().getClass());
+    boolean isNew = NEW_EVENTS.contains(entry.event().getClass()) || answersInReport(entry.event());
     if (isNew) {
       requireStopped(PREVIOUS_READINESS_LEASE, tx);
     }
@@ -76,5 +77,12 @@ public final class RollingUpgrade {
         Math.min(
             ManagementFactory.getRuntimeMXBean().getUptime(), LONGEST_PROBE_INTERVAL.toMillis());
     return tx.repository(LeaseRepository.class).wasHeldWithin(lease, Duration.ofMillis(millis));
+  }
+
+  /** Release 1.0.0 would print the report without these answers. */
+  private static boolean answersInReport(JournalEvent event) {
+    return event instanceof ReportEvent.ReportSectionSaved
+        && event.answers().keySet().stream()
+            .anyMatch(key -> key.startsWith(ReportEvent.ReportSectionSaved.ANSWER));
   }
 }

@@ -1,8 +1,10 @@
 package org.candour.application.reviews.reports;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.sections.ReportText;
@@ -53,28 +55,47 @@ record ReportEventMapper(ReportView report) {
     Optional<String> text = command.text().map(ReportText::normalise);
     Optional<ReportSection> section =
         report.section(command.section()).filter(found -> report.canEdit());
+    Map<String, Value> answers = changedAnswers(command, section);
     if (section.isPresent()) {
-      boolean unchanged =
-          text.map(section.get().text()::equals).orElse(section.get().edit().isEmpty());
-      // A draft that has to be checked counts only once it is saved, even if it needs no change.
-      boolean accepted =
-          section.get().isMissing() && text.filter(saved -> !saved.isEmpty()).isPresent();
-      if (unchanged && !accepted) {
+      ReportSection current = section.get();
+      boolean sameText = text.map(current.text()::equals).orElse(current.edit().isEmpty());
+      if (sameText && answers.isEmpty()) {
         return List.of();
       }
-      SectionedDocument.requireRevision(section.get().revision(), command.revision(), () -> report);
+      SectionedDocument.requireRevision(current.revision(), command.revision(), () -> report);
+      if (sameText) {
+        // Answering a question does not stop drafted text from following the record.
+        text = current.edit().map(edit -> current.text());
+      }
     }
-    Map<String, Value> answers =
-        text.map(
-                saved ->
-                    Map.<String, Value>of(
-                        ReportEvent.ReportSectionSaved.TEXT,
-                        saved.isEmpty() ? new Value.Nil() : new Value.Text(saved)))
-            .orElse(Map.of());
+    text.ifPresent(written -> answers.put(ReportEvent.ReportSectionSaved.TEXT, value(written)));
     JournalEvent saved =
         new ReportEvent.ReportSectionSaved(command.review(), command.section(), answers);
     // The chair's own amendment leaves the report with the chair.
     return report.staysWithEditor() ? List.of(saved, submission(report.reader())) : List.of(saved);
+  }
+
+  private static Map<String, Value> changedAnswers(
+      ReportCommand.SaveReportSection command, Optional<ReportSection> section) {
+    Map<String, String> before =
+        section.stream()
+            .flatMap(found -> found.questions().stream())
+            .collect(Collectors.toMap(ReportQuestion::id, ReportQuestion::answer));
+    Map<String, Value> changed = new HashMap<>();
+    command
+        .answers()
+        .forEach(
+            (question, typed) -> {
+              String answer = ReportText.normalise(typed);
+              if (!answer.equals(before.getOrDefault(question, ""))) {
+                changed.put(ReportEvent.ReportSectionSaved.ANSWER + question, value(answer));
+              }
+            });
+    return changed;
+  }
+
+  private static Value value(String text) {
+    return text.isEmpty() ? new Value.Nil() : new Value.Text(text);
   }
 
   private JournalEvent submit(ReportCommand.SubmitReport command) {

@@ -11,26 +11,27 @@ import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.reports.ReportContent;
+import org.candour.engine.reports.ReportStatus;
 
 /** Finds what each section of a review's report lacks, for its writer and its signer. */
 record ReportGaps(ReportContent content, List<FamilyMember> subjects) {
 
-  List<SectionGap> of(ReportTemplate.Section section, String text) {
+  List<SectionGap> of(ReportTemplate.Section section, String text, List<ReportQuestion> questions) {
     List<SectionGap> gaps = new ArrayList<>();
     if (content.isEmpty(section)) {
-      gaps.add(
-          new SectionGap(
-              text.isBlank() || content.questions(section).isEmpty()
-                  ? "Not written"
-                  : "Check the draft and save it",
-              !section.optional()));
-    } else if (!section.covers().isEmpty() && !content.isWritten(section)) {
+      gaps.add(new SectionGap("Not written", !section.optional()));
+    } else if (questions.isEmpty() && !section.covers().isEmpty() && !content.isWritten(section)) {
       gaps.add(SectionGap.advice("Not written: it only repeats the record"));
+    }
+    if (content.status().state() != ReportStatus.State.SIGNED_OFF) {
+      questions.forEach(question -> question.gap().ifPresent(gaps::add));
     }
     if (section.shows().contains(ReportTemplate.Listing.FAMILY)) {
       subjects.forEach(subject -> unrecordedDetails(subject).ifPresent(gaps::add));
     }
-    if (text.contains(RestrictedWords.MARKER)) {
+    if (text.contains(RestrictedWords.MARKER)
+        || questions.stream()
+            .anyMatch(question -> question.answer().contains(RestrictedWords.MARKER))) {
       gaps.add(SectionGap.advice("Restricted words are withheld"));
     }
     if (content.actions().isEmpty() && !Recommendations.in(section.name(), text).isEmpty()) {

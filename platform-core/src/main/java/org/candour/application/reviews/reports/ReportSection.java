@@ -20,7 +20,7 @@ import org.candour.domain.rule.Sentence;
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
  * @param edit who saved the text; empty while the section follows the record
  * @param written whether it has text of the report's own, and so answers the questions it covers
- * @param questions the wording of the questions that its text must answer
+ * @param questions those that the policy leaves to it, whose answers follow its text
  */
 public record ReportSection(
     ReportTemplate.Section template,
@@ -34,7 +34,7 @@ public record ReportSection(
     Optional<ReportView.Act> edit,
     boolean written,
     List<SectionGap> gaps,
-    List<String> questions) {
+    List<ReportQuestion> questions) {
 
   /** The columns of a table of labelled values, which a page shows as a summary list. */
   public static final List<String> DETAIL_COLUMNS = List.of("Item", "Details");
@@ -49,7 +49,9 @@ public record ReportSection(
   /** Returns the policy's hint, followed by the questions to answer; empty if there are neither. */
   public Optional<String> hint() {
     String text =
-        Stream.concat(template.hint().stream(), questions.stream())
+        Stream.concat(
+                template.hint().stream(),
+                questions.stream().filter(ReportQuestion::required).map(ReportQuestion::label))
             .map(Sentence::withFullStop)
             .collect(Collectors.joining(" "));
     return Optional.of(text).filter(hint -> !hint.isEmpty());
@@ -70,24 +72,38 @@ public record ReportSection(
 
   /** Returns the lines of its text that are recommendations. */
   public List<String> recommendations() {
-    return Recommendations.in(template.name(), text);
+    return Stream.concat(
+            Recommendations.in(template.name(), text).stream(),
+            questions.stream()
+                .flatMap(
+                    question -> Recommendations.in(question.label(), question.answer()).stream()))
+        .toList();
+  }
+
+  /** Returns each answer under its question. */
+  List<Passage.Answer> answers() {
+    return questions.stream()
+        .filter(question -> !question.answer().isEmpty())
+        .map(question -> new Passage.Answer(question.label(), question.answer()))
+        .toList();
   }
 
   /** Returns the section as it is printed. */
   public SectionedDocument.Section printed() {
-    return layOut(text).orElse("Nothing has been recorded under this heading.");
+    return layOut(text, answers()).orElse("Nothing has been recorded under this heading.");
   }
 
   /** Returns only what the record lists in it. */
   public SectionedDocument.Section listed() {
-    return layOut("");
+    return layOut("", List.of());
   }
 
-  private SectionedDocument.Section layOut(String shownText) {
+  private SectionedDocument.Section layOut(String shownText, List<Passage.Answer> shownAnswers) {
     return SectionedDocument.Section.headed(id(), heading())
         .with(leadingTables)
         .with(genogram.map(Passage.Picture::new).stream().toList())
         .withText(shownText)
+        .with(shownAnswers)
         .with(
             trailingTables.stream()
                 .flatMap(table -> Stream.<Passage>of(new Passage.Answer(table.name(), ""), table))

@@ -10,6 +10,7 @@ import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
@@ -95,6 +96,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     section.leadingTables(),
                     section.genogram(),
                     section.text(),
+                    section.answers(),
                     section.trailingTables()))
         .toList();
   }
@@ -116,6 +118,10 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       Optional<Value> saved = status.savedText(section.id());
       String draft = restricted.withholdFrom(texts.text(section));
       String text = saved.map(ReportViewBuilder::text).map(restricted::withholdFrom).orElse(draft);
+      List<ReportQuestion> questions =
+          content.questions(section).stream()
+              .map(question -> question(question, content, restricted))
+              .toList();
       sections.add(
           new ReportSection(
               section,
@@ -130,11 +136,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                   .map(value -> status.edits().get(section.id()))
                   .map(entry -> ReportView.Act.of(entry, record.view())),
               content.isWritten(section),
-              gaps.of(section, text),
-              content.questions(section).stream()
-                  .map(question -> question.field().label())
-                  .distinct()
-                  .toList()));
+              gaps.of(section, text, questions),
+              questions));
     }
     return sections;
   }
@@ -144,5 +147,19 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       return Redactor.MARKER;
     }
     return saved instanceof Value.Text text ? text.text() : "";
+  }
+
+  private static ReportQuestion question(
+      PathwayQuestion question, ReportContent content, RestrictedWords restricted) {
+    return new ReportQuestion(
+        question.field().id(),
+        question.field().label(),
+        question.field().hint(),
+        ReportContent.isRequired(question),
+        content
+            .answer(question)
+            .map(ReportViewBuilder::text)
+            .map(restricted::withholdFrom)
+            .orElse(""));
   }
 }

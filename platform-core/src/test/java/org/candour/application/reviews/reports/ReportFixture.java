@@ -9,6 +9,7 @@ import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -27,6 +28,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.documents.Gaps;
 import org.candour.persistence.TestStore;
 
 /** A decided case in the fictional partnership, whose policy has a report with seven headings. */
@@ -106,6 +108,15 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
 
   public TenantUser user(String person) {
     return decided.at().user(person);
+  }
+
+  CaseView caseView() {
+    return casework().cases().view(user("manager"), decided.reference()).orElseThrow();
+  }
+
+  List<String> gaps() {
+    CaseView view = caseView();
+    return Gaps.in(view.assessment(), view.history()).stream().map(Gaps.Gap::description).toList();
   }
 
   ReportView view(String person) {

@@ -57,7 +57,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
                 caseView
                     .assessment()
                     .review(parts[0])
-                    .flatMap(review -> ReviewDocument.find(review.type(), id)))
+                    .flatMap(review -> ReviewDocument.attachedAt(review.type(), parts[1], id)))
         .map(document -> option(picked, document.name()));
   }
 

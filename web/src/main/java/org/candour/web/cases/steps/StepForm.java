@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
@@ -337,7 +338,8 @@ final class StepForm {
       return FieldError.of(reason, "option");
     }
     boolean asked =
-        offer.questions().stream().anyMatch(question -> question.field().id().equals(field));
+        field.equals(ReviewDocument.OUTSIDE_REPORT)
+            || offer.questions().stream().anyMatch(question -> question.field().id().equals(field));
     return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
   }
 

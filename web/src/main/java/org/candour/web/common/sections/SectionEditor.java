@@ -105,7 +105,24 @@ public record SectionEditor(
       long revision,
       String savedBy,
       boolean writable,
-      List<PassageView> passages) {}
+      List<PassageView> passages,
+      List<Answer> answers) {
+    /** Creates a section that asks no questions. */
+    public Open(
+        String id,
+        String heading,
+        String hint,
+        String text,
+        long revision,
+        String savedBy,
+        boolean writable,
+        List<PassageView> passages) {
+      this(id, heading, hint, text, revision, savedBy, writable, passages, List.of());
+    }
+  }
+
+  /** A question of the open section, with the name of its control and its saved text. */
+  public record Answer(String name, String label, String hint, boolean optional, String text) {}
 
   /**
    * A passage that can be quoted.

@@ -4,7 +4,9 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -12,6 +14,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.journal.HashChain;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.challenges.ChallengeAnswerForm;
@@ -30,13 +33,11 @@ import org.candour.web.common.form.QuestionControls;
 public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, FormPage> pages) {
 
   private static final String TEXT = "text";
+  private static final String ANSWER = ReportEvent.ReportSectionSaved.ANSWER;
   private static final String REVISION = "revision";
 
   /** A hash of the text that the form was opened with. */
   private static final String SHOWN = "shown";
-
-  /** Saves drafted text that the writer has read and not changed, and goes to the next gap. */
-  private static final String ACCEPT = "accept";
 
   /** Saves a section, or drafts it from the record again if there is no text. */
   @FunctionalInterface
@@ -87,13 +88,24 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   public Response submit(
       T report, FormData data, Saver<T> saver, BiFunction<T, FormData, Response> next) {
     boolean redraft = data.is("do", "redraft");
-    if (!redraft && !isEdited(data) && !data.is("do", "confirm") && !data.is("do", ACCEPT)) {
+    if (!redraft && !isEdited(data) && !data.is("do", "confirm")) {
       return next.apply(report, withSaved(report, data));
     }
     Optional<String> text = redraft ? Optional.empty() : Optional.of(data.text(TEXT));
     long revision = QuestionControls.numberOrZero(data.text(REVISION));
     return form(report)
-        .refusals(reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT)).toList())
+        .refusals(
+            reasons ->
+                reasons.stream()
+                    .map(
+                        reason ->
+                            FieldError.of(
+                                reason,
+                                reason
+                                    .field()
+                                    .filter(field -> field.startsWith(ANSWER))
+                                    .orElse(TEXT)))
+                    .toList())
         .submit(
             data,
             // The revision makes a repeated save harmless, and the key is for the next command.
@@ -136,8 +148,7 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   }
 
   private Response redirect(T report, FormData data) {
-    String destination =
-        editors.apply(report).destination(data.is("do", ACCEPT) ? "gap" : data.text("go"));
+    String destination = editors.apply(report).destination(data.text("go"));
     return isEdited(data) || !data.text("do").isEmpty()
         ? PageResponses.redirectTo(destination, FlashMessage.REPORT_SAVED)
         : PageResponses.redirectTo(destination);
@@ -147,17 +158,35 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   private Response conflict(T current, FormData data) {
     String message =
         "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
+    FormData typed = withSaved(current, data).with(TEXT, data.text(TEXT));
+    for (Map.Entry<String, String> answer : answers(data).entrySet()) {
+      // A box that the user left empty takes the colleague's answer.
+      if (!answer.getValue().isEmpty()) {
+        typed = typed.with(ANSWER + answer.getKey(), answer.getValue());
+      }
+    }
     return form(current)
-        .conflict(
-            withSaved(current, data).with(TEXT, data.text(TEXT)).with("conflict", "yes"),
-            List.of(FieldError.input(TEXT, message)));
+        .conflict(typed.with("conflict", "yes"), List.of(FieldError.input(TEXT, message)));
   }
 
   private FormData withSaved(T report, FormData data) {
     SectionEditor.Open section = editors.apply(report).section();
     FormData saved =
         data.with(TEXT, section.text()).with(REVISION, Long.toString(section.revision()));
+    for (SectionEditor.Answer answer : section.answers()) {
+      saved = saved.with(answer.name(), answer.text());
+    }
     return saved.with(SHOWN, hash(saved));
+  }
+
+  /** Returns the form's answers to the section's questions, in order of question id. */
+  public static Map<String, String> answers(FormData data) {
+    Map<String, String> answers = new TreeMap<>();
+    for (String name : data.fields().keySet()) {
+      ReportEvent.ReportSectionSaved.questionOf(name)
+          .ifPresent(question -> answers.put(question, ReportText.normalise(data.text(name))));
+    }
+    return answers;
   }
 
   private static boolean isEdited(FormData data) {
@@ -165,7 +194,9 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   }
 
   private static String hash(FormData data) {
-    byte[] text = ReportText.normalise(data.text(TEXT)).getBytes(StandardCharsets.UTF_8);
+    StringBuilder typed = new StringBuilder(ReportText.normalise(data.text(TEXT)));
+    answers(data).values().forEach(answer -> typed.append('\0').append(answer));
+    byte[] text = typed.toString().getBytes(StandardCharsets.UTF_8);
     return HexFormat.of().formatHex(HashChain.commitment(new byte[0], text));
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.domain.rule.Plural;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
@@ -107,6 +108,13 @@ public class DraftChecksController extends AbstractController {
 
   private FormPage page(OpenDraft draft, DraftReviewForm.View review) {
     List<Link> blockers = blockers(draft);
+    if (review.notRun() > 0) {
+      blockers.add(
+          Link.to(
+              Plural.count(review.notRun(), "example was", "examples were")
+                  + " not run, because the others took too long. Run the checks again.",
+              draft.url() + "/checks"));
+    }
     if (review.needsTextEditor()) {
       blockers.add(
           Link.to(

@@ -34,15 +34,17 @@ public class DraftReviewForm {
    * @param repaired the number of examples that will be updated without a question
    * @param running whether the examples are still running, so that their questions are missing
    * @param needsTextEditor whether some examples can only be fixed as text
+   * @param notRun the number of examples that were not started in time
    */
   public record View(
       ChangeSummary changes,
       List<QuestionView> questions,
       int repaired,
       boolean running,
-      boolean needsTextEditor) {
+      boolean needsTextEditor,
+      long notRun) {
     public static View none() {
-      return new View(ChangeSummary.none(), List.of(), 0, false, false);
+      return new View(ChangeSummary.none(), List.of(), 0, false, false, 0);
     }
   }
 
@@ -69,7 +71,8 @@ public class DraftReviewForm {
         QuestionView.all(draft, questions.all(), sent, errors),
         review.map(found -> found.repair().repaired()).orElse(0),
         review.isEmpty(),
-        review.filter(DraftReview::needsTextEditor).isPresent());
+        review.filter(DraftReview::needsTextEditor).isPresent(),
+        review.map(found -> found.repair().problems().notRun()).orElse(0L));
   }
 
   /**

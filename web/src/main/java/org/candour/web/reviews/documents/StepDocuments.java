@@ -19,6 +19,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.reports.ReportStatus;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -49,9 +50,15 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
       String page,
       List<FieldError> errors) {
     ReviewStatus review = view.assessment().review(reviewId).orElseThrow();
+    Optional<ReviewDocument> outsideReport =
+        ReviewDocument.outsideReport(review.type(), step)
+            .filter(
+                document ->
+                    ReportStatus.of(reviewId, view.history()).state()
+                        != ReportStatus.State.SIGNED_OFF);
     return new StepDocuments(
         toRead(view, review, step),
-        ReviewDocument.of(review.type()).stream()
+        Stream.concat(ReviewDocument.of(review.type()).stream(), outsideReport.stream())
             .filter(document -> document.step().id().equals(step) && !view.caller().closed())
             .filter(
                 document ->

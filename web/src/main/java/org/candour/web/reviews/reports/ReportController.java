@@ -14,6 +14,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -207,12 +208,12 @@ public class ReportController extends AbstractController {
     require(report.section(id).isPresent());
     SectionFlow<ReportView> editor = editor(id, null);
     SectionFlow.Saver<ReportView> saver =
-        (text, revision, options) ->
-            reportService.execute(
-                user(),
-                reference,
-                new ReportCommand.SaveReportSection(review, id, text, revision),
-                options);
+        (text, revision, options) -> {
+          Map<String, String> answers = SectionFlow.answers(data);
+          ReportCommand command =
+              new ReportCommand.SaveReportSection(review, id, text, revision, answers);
+          return reportService.execute(user(), reference, command, options);
+        };
     if (SectionFlow.hasAnswer(data)) {
       return editor.answer(
           report, data, saver, new ChallengeAnswerForm(caseService, user(), reference), this::open);

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.Family;
@@ -23,7 +25,6 @@ import org.candour.web.common.sections.SectionEditor;
  * @param warning what saving does to a sign-off; empty if nothing
  * @param recommendations those in the open section that can become actions
  * @param listsActions whether the open section lists the agreed actions
- * @param awaitsCheck whether the open section has drafted text that counts only once it is saved
  */
 public record ReportEditorPage(
     CaseHeader head,
@@ -34,7 +35,6 @@ public record ReportEditorPage(
     String warning,
     List<String> recommendations,
     boolean listsActions,
-    boolean awaitsCheck,
     SignOffPanel signOff) {
 
   public static ReportEditorPage of(ReportView report, String id) {
@@ -51,7 +51,6 @@ public record ReportEditorPage(
         warning(report),
         section.recommendations().stream().filter(withoutActions::contains).toList(),
         section.template().shows().contains(ReportTemplate.Listing.ACTIONS),
-        section.isMissing() && !section.text().isBlank(),
         SignOffPanel.of(report));
   }
 
@@ -79,7 +78,7 @@ public record ReportEditorPage(
             new SectionEditor.Open(
                 id,
                 section.heading(),
-                section.hint().orElse(""),
+                section.template().hint().orElse(""),
                 section.text(),
                 section.revision(),
                 section
@@ -87,7 +86,8 @@ public record ReportEditorPage(
                     .map(act -> act.name() + ", " + LondonTime.format(act.at()))
                     .orElse(""),
                 report.canEdit(),
-                PassageView.of(section.listed())),
+                PassageView.of(section.listed()),
+                section.questions().stream().map(ReportEditorPage::answer).toList()),
             report.sources().stream()
                 .map(
                     source ->
@@ -113,5 +113,14 @@ public record ReportEditorPage(
               : "This report is with its signer. If you change it, you must send it for sign-off again.";
       case DRAFT, CHANGES_REQUESTED -> "";
     };
+  }
+
+  private static SectionEditor.Answer answer(ReportQuestion question) {
+    return new SectionEditor.Answer(
+        ReportEvent.ReportSectionSaved.ANSWER + question.id(),
+        question.label(),
+        question.hint().orElse(""),
+        !question.required(),
+        question.answer());
   }
 }

@@ -7,10 +7,12 @@ import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.reports.SendingRule;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Link;
@@ -22,6 +24,7 @@ import org.candour.web.common.Urls;
  * @param colour the colour of the status tag
  * @param description a sentence on what the report needs
  * @param action the text of a button that opens the report
+ * @param attachHref where a report approved elsewhere is attached; empty if none is needed
  */
 public record ReportSummary(
     String name,
@@ -32,6 +35,7 @@ public record ReportSummary(
     String description,
     String action,
     boolean signedOff,
+    String attachHref,
     List<Link> downloads) {
 
   /** Empty if the review has no report that the user may read. */
@@ -92,11 +96,19 @@ public record ReportSummary(
         ReportView.awaitsEditingBy(view.caller(), status) ? "Edit the report" : reading;
     boolean sentOutside =
         status.state() == ReportStatus.State.DRAFT && ReportTask.wasSentOutside(review, template);
-    String draft = sentOutside ? Provenance.LABEL : "Draft";
-    String description =
-        sentOutside
-            ? "The report was sent before this review was added. You can attach a copy to the case."
-            : describe(status.state(), template.recipient());
+    boolean attached =
+        status.state() == ReportStatus.State.DRAFT && SendingRule.isMet(review, view.history());
+    String draft = "Draft";
+    String description = describe(status.state(), template.recipient());
+    if (attached) {
+      draft = "Approved outside Candour";
+      description =
+          "The approved report is on the Documents tab. You do not need to write it here.";
+    } else if (sentOutside) {
+      draft = Provenance.LABEL;
+      description =
+          "The report was sent before this review was added. You can attach a copy to the case.";
+    }
     boolean notNeeded =
         status.state() == ReportStatus.State.DRAFT
             && template.sentAt().stream()
@@ -125,10 +137,31 @@ public record ReportSummary(
             : description,
         signs ? "Sign off the report" : editing,
         signedOff,
+        attachHref(view, review, template),
         List.of(
             Link.to("Report (Word)", href + "/download/word"),
             Link.to("Report (PDF)", href + "/download/pdf"),
             Link.to("Covering letter (Word)", letter),
             Link.to("Covering letter (PDF)", letter + "?format=pdf")));
+  }
+
+  private static String attachHref(CaseView view, ReviewStatus review, ReportTemplate template) {
+    if (SendingRule.isMet(review, view.history())) {
+      return "";
+    }
+    return template.sentAt().stream()
+        .filter(id -> view.caller().canActForOthers())
+        .flatMap(id -> review.step(id).stream())
+        .filter(
+            step -> step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET)
+        .findFirst()
+        .map(
+            step ->
+                String.join(
+                    "/", review.review(), step.step().id(), "", ReviewDocument.OUTSIDE_REPORT))
+        .map(
+            target ->
+                CaseHeader.url(view.caller(), view.reference()) + "/files?to=" + target + "#attach")
+        .orElse("");
   }
 }

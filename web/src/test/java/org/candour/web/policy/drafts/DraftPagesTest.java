@@ -615,7 +615,8 @@ class DraftPagesTest {
             List.of(new QuestionView(1, question, "", "", "A & B", "")),
             0,
             false,
-            false);
+            false,
+            0);
     SubmitDraftPage view =
         SubmitDraftPage.of(
             caller(),

@@ -1,0 +1,133 @@
+package org.candour.application.reviews.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.DecidedCase;
+import org.candour.application.RestrictableReturn;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.PathwayFixtures;
+import org.candour.engine.validation.Strictness;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A question that the policy leaves to the report")
+class ReportQuestionsTest {
+  private static final String SECTION = "facts";
+  private static final String QUESTION = "summary";
+  private static final ReportCommand SUBMIT =
+      new ReportCommand.SubmitReport(REVIEW, Optional.empty());
+
+  private ReportFixture at;
+
+  private void drafted(TestStore db) {
+    at =
+        new ReportFixture(
+            DecidedCase.on(db),
+            ReportFixture.policy(PathwayFixtures.withQuestionInReport(), List.of(QUESTION)));
+    done(at.save("manager", "analysis", "Written.", 0));
+  }
+
+  @Test
+  void is_a_gap_until_it_has_its_own_answer_which_is_printed(TestStore db) {
+    drafted(db);
+    done(at.save("manager", SECTION, "What happened:\nOther text.", 0));
+
+    assertThat(section().isMissing()).isTrue();
+    assertThat(at.execute("manager", SUBMIT))
+        .isInstanceOf(Outcome.Refused.class)
+        .asString()
+        .contains("NS-K-21");
+
+    done(answer(QUESTION, "She fell twice."));
+    done(at.save("manager", SECTION, "New text.", section().revision()));
+    at.signOff();
+
+    assertThat(paper()).contains("New text.", "She fell twice.");
+    assertThat(done(answer(QUESTION, "She fell twice.")).signOff()).isPresent();
+    assertThat(done(answer(QUESTION, " ")).signOff()).isEmpty();
+    assertThat(section().isMissing()).isTrue();
+  }
+
+  @Test
+  void is_only_flagged_for_a_released_client_whose_report_stays_signed(TestStore db) {
+    drafted(db);
+    CommandOptions released = CommandOptions.now().with(Strictness.STRICT);
+    long submission = done(at.execute("manager", SUBMIT, released)).submission().orElseThrow();
+
+    ReportView signed =
+        done(at.execute("director", new ReportCommand.SignOffReport(REVIEW, submission), released));
+
+    assertThat(signed.missingSections()).isEmpty();
+    assertThat(signed.outdated()).isFalse();
+    assertThat(at.gaps()).containsExactly("Recorded without “What happened”.");
+  }
+
+  @Test
+  void refuses_an_answer_that_is_too_long_or_was_not_asked_for(TestStore db) {
+    drafted(db);
+
+    assertThat(answer(QUESTION, "x".repeat(20_001))).isInstanceOf(Outcome.Refused.class);
+    assertThat(answer("reasons", "Text.")).isInstanceOf(Outcome.Refused.class);
+  }
+
+  @Test
+  void loses_restricted_and_erased_words_even_after_sign_off(TestStore db) {
+    drafted(db);
+    RestrictableReturn council =
+        new RestrictableReturn(at.decided().at(), at.framework(), at.decided().reference()).send();
+    council.grantAccess("auditor");
+    done(answer(QUESTION, "We heard this. " + RestrictableReturn.SECRET));
+    at.signOff();
+
+    council.restrict("intelligence");
+
+    assertThat(List.of(paper(), List.copyOf(council.seenBy("auditor").history()).toString()))
+        .allSatisfy(read -> assertThat(read).contains("We heard").doesNotContain("neighbour"));
+
+    at.onCase(
+        "manager",
+        new ErasureCommand.Erase(
+            List.of(
+                new ErasureCommand.Erase.Answer(
+                    section().revision(), ReportEvent.ReportSectionSaved.ANSWER + QUESTION)),
+            "Recorded in error."));
+
+    assertThat(paper()).doesNotContain("We heard");
+  }
+
+  private ReportSection section() {
+    return at.view("manager").section(SECTION).orElseThrow();
+  }
+
+  private Outcome<ReportView> answer(String question, String text) {
+    ReportSection section = section();
+    return at.execute(
+        "manager",
+        new ReportCommand.SaveReportSection(
+            REVIEW,
+            SECTION,
+            Optional.of(section.text()),
+            section.revision(),
+            Map.of(question, text)));
+  }
+
+  private String paper() {
+    return at.casework()
+        .reports()
+        .paper(at.user("manager"), at.decided().reference(), REVIEW)
+        .orElseThrow()
+        .toString();
+  }
+}

@@ -1,0 +1,152 @@
+package org.candour.application.reviews.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.validation.Strictness;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Sending a report")
+class SendingRuleTest {
+  private static final String STEP = "notice";
+  private static final CommandOptions NOW = CommandOptions.now();
+  private static final Optional<String> DECLARED = Optional.of(ReviewDocument.OUTSIDE_REPORT);
+
+  @Test
+  void needs_a_sign_off_that_has_not_lapsed(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    long revision = at.signOff().status().revision("analysis");
+    done(at.save("manager", "analysis", "Changed.", revision));
+
+    assertThat(send(at, NOW)).isInstanceOf(Outcome.Refused.class);
+    assertThat(isOffered(at)).isFalse();
+
+    at.signOff();
+
+    assertThat(isOffered(at)).isTrue();
+    done(send(at, NOW));
+    assertThat(at.gaps()).isEmpty();
+  }
+
+  @Test
+  void accepts_only_a_file_that_is_declared_to_be_the_report(TestStore db) throws IOException {
+    ReportFixture at = ReportFixture.on(db);
+    done(attach(at, STEP, Optional.empty()));
+
+    assertThat(attach(at, "request", DECLARED)).isInstanceOf(Outcome.Refused.class);
+    assertThat(send(at, NOW)).isInstanceOf(Outcome.Refused.class);
+    assertThat(tasks(at)).containsExactly(Task.Kind.PREPARE_REPORT);
+
+    done(attach(at, STEP, DECLARED));
+
+    assertThat(tasks(at)).containsExactly(Task.Kind.DO);
+    done(send(at, NOW));
+    assertThat(at.gaps()).isEmpty();
+  }
+
+  @Test
+  void in_the_past_leaves_a_gap_and_a_task_until_the_report_is_attached(TestStore db)
+      throws IOException {
+    ReportFixture at = ReportFixture.on(db);
+    done(send(at, NOW.reportedAt(new AtInstant(at.decided().at().now()))));
+
+    assertThat(at.gaps()).containsExactly(Gaps.WITHOUT_REPORT);
+    assertThat(tasks(at)).containsExactly(Task.Kind.PREPARE_REPORT);
+
+    done(attach(at, STEP, DECLARED));
+
+    assertThat(at.gaps()).isEmpty();
+    assertThat(tasks(at)).isEmpty();
+  }
+
+  @Test
+  void by_a_released_client_leaves_a_gap_until_the_report_is_signed_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    done(send(at, NOW.with(Strictness.STRICT)));
+
+    assertThat(at.gaps()).containsExactly(Gaps.WITHOUT_REPORT);
+
+    at.signOff();
+
+    assertThat(at.gaps()).isEmpty();
+    assertThat(tasks(at)).isEmpty();
+  }
+
+  private static boolean isOffered(ReportFixture at) {
+    return at.view("director").review().offers().stream()
+        .anyMatch(offer -> offer.step().equals(STEP) && offer.open());
+  }
+
+  private static List<Task.Kind> tasks(ReportFixture at) {
+    return at.caseView().tasks().stream()
+        .map(visible -> visible.task())
+        .filter(task -> task.step().equals(STEP))
+        .map(Task::kind)
+        .toList();
+  }
+
+  private static Outcome<CaseView> send(ReportFixture at, CommandOptions options) {
+    return at.casework()
+        .cases()
+        .execute(
+            at.user("director"),
+            at.decided().reference(),
+            new ProgressCommand.DoStep(
+                REVIEW,
+                STEP,
+                Optional.empty(),
+                Optional.empty(),
+                Map.of("checked", new Value.YesNo(true))),
+            options);
+  }
+
+  private static Outcome<?> attach(ReportFixture at, String step, Optional<String> document)
+      throws IOException {
+    AttachmentService attachments =
+        new AttachmentService(
+            at.decided().at().db().store(),
+            new ReferenceDataCache(new StubPolicyTextService(at.framework())),
+            at.decided().at()::now,
+            FileStorageConfig.of(
+                new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH]))));
+    return attachments.attach(
+        at.user("manager"),
+        new AttachmentTarget.InCase(
+            at.decided().reference(),
+            Optional.of(new ReviewStepKey(REVIEW, step)),
+            Optional.empty(),
+            document),
+        new IncomingFile(
+            "Report.txt", new ByteArrayInputStream("Approved.".getBytes(StandardCharsets.UTF_8))),
+        NOW);
+  }
+}
