@@ -254,7 +254,7 @@ reviews:
         if they disagree: up
         recommends: no
         without a meeting: no
-        takes a reason: [{ rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], when: { fact: harmed }, held: online }]
+        takes a reason: [{ rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], when: { fact: harmed }, held: online, unless heard: notify }]
         business: financial
         business when: { fact: cost, at least: 10 }
       agree:

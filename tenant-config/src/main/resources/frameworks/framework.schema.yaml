@@ -5247,6 +5247,12 @@ $defs:
           any type.
         enum: [in person, online]
         examples: [online]
+      unless heard:
+        title: Which step makes a reason unnecessary?
+        x-names: [steps]
+        description: No reason is needed if this step is completed, or its owner attends the meeting.
+        $ref: '#/$defs/text'
+        examples: [scrutineer-view]
     required: [rule]
     allOf:
       - $ref: '#/$defs/rule keys'

@@ -557,7 +557,7 @@ examples:
     when: { at: 2026-03-02, by: mental-health, refer: safeguarding-adult-review }
     then:
       marked: { note: none }
-      due: { DU-H-08: 2026-04-27, DU-H-09: not running, DU-H-10: not running }
+      due: { DU-H-08: "2026-04-13, 2026-04-27", DU-H-09: not running, DU-H-10: not running }
       steps: { screening: open, panel-chair-screening: waits, scoping-sign-off: waits, scoping-sent: waits, scoping-returned: waits, sar-recommendation: waits, sar-decision: waits }
 
   the-public-goes-to-the-worker:
@@ -706,7 +706,7 @@ examples:
     rows:
       - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: return }, then: { marked: { late: none } } }
       - { when: { at: 2026-04-09, by: housing, do: scoping-returned, answer: nothing-held }, then: { marked: { late: [DU-H-09] } } }
-      - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: not-involved }, then: { marked: { late: none } } }
+      - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: not-involved }, then: { marked: { late: none }, steps: { scoping-returned: open } } }
 
   no-scoping-before-it-is-asked-for:
     name: No return or recommendation can be made before scoping is requested
@@ -955,7 +955,7 @@ examples:
 
   panel-meets-monthly:
     name: The SAR Panel meets monthly and records each time whether the review will be late
-    rules: [DU-B-04, DU-G-10, DU-H-07]
+    rules: [DU-B-04, DU-G-10, DU-H-07, DU-D-02]
     from: commissioned
     rows:
       - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-explained: open, delay-notice: waits }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
@@ -1370,7 +1370,7 @@ examples:
 
   same-questions:
     name: Every agency must answer all of the same questions, with more than a yes or no
-    rules: [DU-T-03, DU-T-05]
+    rules: [DU-T-03, DU-T-05, DU-T-06]
     from: audit-opened
     given:
       - { involve: [housing] }

@@ -1066,8 +1066,9 @@ reviews:
             says: The panel meets to decide on a review within six to eight weeks of receiving the request.
             cites: Framework, Timescales
             level: remind
-            assumed: The deadline is eight weeks.
+            assumed: The target is six weeks and the deadline is eight weeks.
             within: 8 weeks
+            target: 6 weeks
             of: referral
         options:
           sar: { name: Safeguarding Adult Review, counts as: statutory-review }
@@ -1086,7 +1087,7 @@ reviews:
         stage: Decision
         after: [sar-recommendation]
         rule: DU-I-04
-        also carries: [DU-I-05]
+        also carries: [DU-I-05, DU-Q-01]
         limits:
           - rule: DU-H-10
             says: The Independent Chair agrees a review within 10 working days of the scoping review.
@@ -1752,6 +1753,7 @@ reviews:
             one for each: audit-questions
             for: return
             rule: DU-T-05
+            also carries: [DU-T-06]
             says: Every question must be answered in full, not simply with yes or no.
             cites: Framework, Multi Agency Case File Audits
             level: refuse

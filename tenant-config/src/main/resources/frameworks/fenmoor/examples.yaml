@@ -244,6 +244,15 @@ examples:
         practice-panel: [county, wider]
         learning-forum: [county x3, police x3, schools x3]
 
+  a-seat-is-for-its-partner:
+    name: Housing cannot fill another partner's seat
+    rules: [FM-A-01, FM-A-02, FM-A-03, FM-A-04]
+    rows:
+      - { when: { appoint: ann, agency: housing, body: conference, seat: police }, then: { refused: [FM-A-01] } }
+      - { when: { appoint: ann, agency: housing, body: case-committee, seat: police }, then: { refused: [FM-A-02] } }
+      - { when: { appoint: ann, agency: housing, body: harm-panel, seat: police }, then: { refused: [FM-A-03] } }
+      - { when: { appoint: ann, agency: housing, body: practice-panel, seat: county }, then: { refused: [FM-A-04] } }
+
   conference-online:
     name: Members who join the Conference online count towards the quorum
     rules: [FM-C-01]

@@ -228,6 +228,14 @@ examples:
       - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { sharing-decision: "Without consent, because the police are investigating." } }, then: { marked: { note: none } } }
       - { when: { at: 2026-04-10, by: hospitals, do: agency-summaries, answer: summary }, then: { marked: { late: [KE-H-03] } } }
 
+  late-summary:
+    name: A summary that is returned after its deadline is marked late
+    rules: [KE-H-08]
+    from: notified
+    given: [{ at: 2026-03-26, do: summaries-requested }, { involve: [hospitals] }]
+    when: { at: 2026-04-10, by: hospitals, do: agency-summaries, answer: summary }
+    then: { marked: { late: [KE-H-03] } }
+
   key-events:
     name: An agency summary can list key events, each with a date and what happened
     rules: [KE-L-02, KE-G-05, KE-L-11]
@@ -321,6 +329,13 @@ examples:
       - { when: { do: papers-sent, without: returns-in-pack }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent }, then: { tells: { papers-sent: [Rapid Review Group] } } }
       - { when: { by: hospitals, do: papers-sent }, then: { refused: [KE-G-01] } }
+
+  pack-holds-the-notification:
+    name: A pack without the local authority's serious incident notification is flagged
+    rules: [KE-M-01]
+    from: to-send-the-papers
+    when: { do: papers-sent, without: notification-in-pack }
+    then: { marked: { note: [KE-M-01] } }
 
   papers-at-the-meeting:
     name: Papers can be tabled at the meeting, and an outstanding return does not delay the decision
@@ -916,6 +931,13 @@ examples:
         partnership-manager: none
         partnership-scrutineer: none
 
+  conflicts-are-declared:
+    name: A member who has agreed to confidentiality must still declare any conflict of interest
+    rules: [KE-M-03]
+    from: notified
+    given: [{ at: 2026-03-26 09:00, access: declared, person: designated-nurse, declarations: [confidentiality] }]
+    then: { to declare: { designated-nurse: [no-conflict] } }
+
   all-once-declared:
     name: A member who has made both declarations can see the case
     rules: [KE-M-03, KE-M-04]
@@ -1094,6 +1116,14 @@ examples:
       - { when: { decide: report-sign-off, option: signed-off, by: independent-reviewer }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report }, then: { refused: [KE-G-12] } }
 
+  only-the-group-signs-off:
+    name: The Partnership Team cannot sign off a review's quality for the Rapid Review Group
+    rules: [KE-Q-03]
+    from: notified
+    given: [{ at: 2026-08-03, reach: report-sign-off }]
+    when: { by: partnership-manager, decide: report-sign-off, option: signed-off }
+    then: { refused: [KE-G-12] }
+
   report-completed:
     name: Later work waits for the final report
     rules: [KE-G-12, KE-E-14]
@@ -1138,6 +1168,13 @@ examples:
       - { when: { do: action-plans }, then: { steps: { progress-reported: open }, tells: { progress-reported: [the safeguarding partners] } } }
       - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
       - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
+
+  recommendations-are-listed:
+    name: Recommendations cannot be agreed until they are listed
+    rules: [KE-N-01]
+    from: report-finished
+    when: { do: recommendations-made, without: recommended }
+    then: { refused: [KE-H-09] }
 
   progress-every-three-months:
     name: Progress on the action plans is reported every three months
@@ -1454,6 +1491,14 @@ examples:
       - { when: { contact: family-invited, with: second, result: decided not to, note: A suspect. }, then: { steps: { family-invited: met, family-contributed: open } } }
       - { when: { by: hospitals, contact: family-invited, with: second }, then: { refused: [KE-S-01] } }
       - { when: { add: promise }, then: { steps: { family-promises: open } } }
+
+  a-relative-added-later-is-invited:
+    name: A relative who is added later must be invited too
+    rules: [KE-S-01]
+    from: report-finished
+    given: [{ do: family-invited }]
+    when: { add: family member }
+    then: { steps: { family-invited: open } }
 
   practitioners-are-invited:
     name: Each practitioner is invited and then gives their views

@@ -410,6 +410,7 @@ reviews:
           sharing-decision: { name: "Why are you sharing this, and is it with or without consent?", hint: "Share only what is needed, and separate fact from opinion. Check that it is about the right person, and send it only through this service. Tell the person if it is safe to do so.", takes: text, for: summary, replaced by: guidance }
         limits:
           - rule: KE-H-03
+            also carries: [KE-H-08]
             says: Agencies return their summaries within 9 days, by day 10.
             cites: Framework, Timetable
             level: remind
@@ -482,7 +483,7 @@ reviews:
         tells: rapid-review-group
         asks:
           referral-in-pack: { name: Is the notification form in the pack?, takes: yes or no, prefill: whether the referral is in the pack, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
-          notification-in-pack: { name: Is the local authority's serious incident notification in the pack?, takes: yes or no, personal: no, must be: yes, newly required: yes, rule: KE-M-01, replaced by: guidance }
+          notification-in-pack: { name: Is the local authority's serious incident notification in the pack?, takes: yes or no, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
           returns-in-pack: { name: Are all the agency summaries in the pack?, takes: yes or no, prefill: whether all returns are in the pack, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
         limits:
           - rule: KE-H-05
@@ -511,6 +512,7 @@ reviews:
         level: refuse
         limits:
           - rule: KE-H-06
+            also carries: [KE-D-01]
             says: The Rapid Review Group meets and decides on day 14.
             cites: Framework, Timetable
             level: remind
@@ -840,6 +842,7 @@ reviews:
         after: [draft-report]
         newly required: yes
         rule: KE-G-12
+        also carries: [KE-Q-03]
         options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
         asks:
@@ -1406,6 +1409,7 @@ reviews:
         after: [draft-report]
         newly required: yes
         rule: KE-G-12
+        also carries: [KE-Q-03]
         options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
         asks:

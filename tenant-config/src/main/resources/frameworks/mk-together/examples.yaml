@@ -423,7 +423,7 @@ examples:
     rules: [MK-H-01]
     from: child-referred
     when: { at: 2026-03-02, do: referral-form }
-    then: { marked: { late: MK-H-01 } }
+    then: { marked: { late: MK-H-01 }, due: { MK-H-01: 2026-02-28 10:00 } }
 
   referred-at-a-weekend:
     name: Day 1 of a case referred on a Saturday is the Monday
@@ -1536,7 +1536,7 @@ examples:
 
   last-day-before-the-plan:
     name: If publication is planned for Wednesday 1 April 2026, the report is due with the national Panel by Monday 23 March
-    rules: [MK-H-15]
+    rules: [MK-H-15, MK-P-02]
     from: report-signed-off
     when: { plan: publication, for: 2026-04-01 }
     then: { due: { MK-H-15: "2026-03-23, not running" } }
@@ -2409,10 +2409,20 @@ examples:
     name: The Lead Safeguarding Partners make the final decision, consulting the scrutineer, and record what they decided
     rules: [MK-J-05]
     from: difference-raised
-    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
+    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }, { do: scrutineer-view }]
     rows:
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], without: decided }, then: { refused: [MK-J-05] } }
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] } }
+
+  scrutineer-is-heard:
+    name: The Lead Safeguarding Partners need the scrutineer's view or attendance, or a reason for going without
+    rules: [MK-J-05]
+    from: difference-raised
+    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
+    rows:
+      - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { refused: [MK-J-05] } }
+      - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], why: The post is vacant. }, then: { marked: { overridden: [MK-J-05] } } }
+      - { when: { decide: decision, option: decided, present: { chief-constable: in the room, safeguarding-scrutineer: in attendance } }, then: { marked: { gap: none } } }
 
 # A disagreement on a threshold
 
@@ -3154,6 +3164,13 @@ examples:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { refused: [MK-N-08] } }
       - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { steps: { action-plan: met } } }
       - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
+
+  no-empty-plan:
+    name: The Review Group cannot sign off a plan that has no actions
+    rules: [MK-N-01, MK-N-08]
+    from: report-signed-off
+    when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }
+    then: { refused: [MK-N-08] }
 
   plan-handed-over:
     name: The Delivery Group reports on the plan only after taking it over

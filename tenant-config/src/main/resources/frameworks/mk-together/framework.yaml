@@ -1438,7 +1438,7 @@ reviews:
         stage: Actions
         after: [final-report]
         rule: MK-I-10
-        also carries: [MK-N-01]
+        also carries: [MK-N-01, MK-N-08]
         options: { signed-off: Signed off, no-actions: No actions are needed }
         if they disagree: not set
         asks:
@@ -1556,7 +1556,7 @@ reviews:
         after: [partnership-considers, report-to-national-panel]
         publishes: { as: review, document: review-report }
         rule: MK-G-17
-        limits: [{ rule: MK-H-15, not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
+        limits: [{ rule: MK-H-15, also carries: [MK-P-02], not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
     report:
       name: Rapid review report
       to: national-panel
@@ -1991,7 +1991,7 @@ reviews:
         stage: Actions
         after: [final-report]
         rule: MK-I-10
-        also carries: [MK-N-01]
+        also carries: [MK-N-01, MK-N-08]
         options: { signed-off: Signed off, no-actions: No actions are needed }
         if they disagree: not set
         asks:
@@ -2438,7 +2438,7 @@ reviews:
         stage: Actions
         after: [final-report]
         rule: MK-I-10
-        also carries: [MK-N-01]
+        also carries: [MK-N-01, MK-N-08]
         options: { signed-off: Signed off, no-actions: No actions are needed }
         if they disagree: not set
         asks:
@@ -3004,16 +3004,17 @@ reviews:
         decision: Lead Safeguarding Partners' decision
         task: Record the Lead Safeguarding Partners' decision
         done: Lead Safeguarding Partners' decision recorded
-        guidance: ["The Lead Safeguarding Partners decide with the scrutineer. Read the scrutineer's view first, if one has been given."]
+        guidance: ["The Lead Safeguarding Partners decide with the scrutineer. If the scrutineer has not given a view and is not present, say why you are going ahead."]
         event: the Lead Safeguarding Partners made their decision
         who: lsp
         after: [{ representative: not-resolved }]
+        takes a reason: [{ rule: MK-J-05, unless heard: scrutineer-view }]
         rule: MK-J-05
         options: { decided: Decided }
         if they disagree: not set
         asks:
           decided: { name: What was decided?, takes: text, rule: MK-J-05 }
-          scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, rule: MK-J-05, replaced by: guidance }
+          scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, rule: MK-J-05, replaced by: the record }
 
   assurance-risk:
     name: Assurance risk

@@ -590,9 +590,16 @@ examples:
     when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { steps: { agency-checks: open, dates-circulated: open, chronologies: waits, findings: waits } }
 
+  malr-needs-terms:
+    name: A learning review cannot begin without terms of reference
+    rules: [ST-M-04]
+    from: malr
+    when: { do: dates-circulated, without: review-terms }
+    then: { refused: [ST-M-04] }
+
   agency-checks:
     name: Checks go to every agency, and any that was involved is automatically asked for a chronology
-    rules: [ST-G-06]
+    rules: [ST-G-06, ST-L-01]
     from: malr
     given: [{ involve: [housing, health-services] }, { do: dates-circulated }]
     rows:
@@ -743,6 +750,13 @@ examples:
       - { when: { decide: malr-sign-off, option: sent-back }, then: { steps: { malr-draft: open, findings: waits } } }
       - { when: { decide: malr-sign-off, option: sent-back, without: changes-needed }, then: { refused: [ST-I-07] } }
       - { when: { decide: malr-sign-off, option: signed-off, by: housing }, then: { refused: [ST-I-07] } }
+
+  findings-wait-for-the-panel:
+    name: The findings cannot be recorded until the review panel has agreed the report
+    rules: [ST-I-07]
+    from: malr-drafted
+    when: { do: findings }
+    then: { refused: [ST-I-07] }
 
   comments-on-the-malr:
     name: Comments on the draft learning review report are answered before it is agreed
@@ -993,6 +1007,14 @@ examples:
     rows:
       - { then: { steps: { scr-published: not asked, other-published: not asked } } }
       - { when: { do: scr-published, why: It is of wide interest. }, then: { refused: [ST-G-02] } }
+
+  not-published-even-if-wanted:
+    name: A learning review is not published, even if the case is marked for publication
+    rules: [ST-P-01]
+    from: plan-circulated
+    given: [{ facts: { publication: yes } }]
+    when: { do: scr-published }
+    then: { refused: [ST-G-02] }
 
   another-form-is-reviewed:
     name: A review in another form has a report, findings and an action plan, even if it is not published

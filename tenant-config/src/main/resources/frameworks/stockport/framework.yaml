@@ -59,7 +59,7 @@ posts:
     says: An independent review is commissioned for each Serious Case Review.
     cites: Policy, Serious Case Reviews
     level: refuse
-    not if: { works for: any agency, rule: ST-B-04 }
+    not if: { works for: any agency, rule: ST-B-04, also carries: [ST-R-01] }
 
 national panel: national-panel
 outside:
@@ -312,6 +312,7 @@ reviews:
         family:
           name: Who else is in the family or household?
           rule: ST-F-11
+          also carries: [ST-F-02]
           repeats:
             name: { name: Name, takes: short text }
             born: { name: Date of birth, takes: date }
@@ -323,7 +324,7 @@ reviews:
           says: The form records whether the case is a death or a critical incident, and gives an account of what happened.
           cites: "Policy, Referral form, section C"
           level: refuse
-        summary: { name: What happened?, takes: text, rule: ST-F-09 }
+        summary: { name: What happened?, takes: text, rule: ST-F-09, also carries: [ST-F-02] }
         referrer-contact: { name: Your work address and phone number, takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
@@ -510,6 +511,7 @@ reviews:
         stage: Decision
         after: [service-director-recommendation]
         rule: ST-I-03
+        also carries: [ST-Q-01]
         says: The Independent Chair scrutinises the panel's information and makes the final decision.
         cites: Policy, Referrals
         level: refuse
@@ -944,7 +946,7 @@ reviews:
         stage: Review
         after: [discussion, { malr-sign-off: signed-off }]
         rule: ST-I-07
-        also carries: [ST-G-03, ST-G-09]
+        also carries: [ST-G-03, ST-G-09, ST-N-04]
         says: The Multi-Agency Learning Review panel agrees the key findings and recommendations.
         cites: Policy, Multi-Agency Learning Review
         level: refuse

@@ -53,7 +53,7 @@ class SameRulesIT extends AbstractHttpTestCase {
                       assertThat(current.status()).isEqualTo(422);
                       assertThat(current.body()).contains(refusal.text());
                       RawHttpResponse released = refusal.api().apply(RELEASED);
-                      assertThat(released.status()).isIn(200, 403, 422);
+                      assertThat(released.status()).isIn(200, 422);
                       assertThat(released.body().contains(refusal.text()))
                           .as(released.body())
                           .isEqualTo(refusal.binds() == Binds.EVERY_VERSION);
@@ -252,15 +252,14 @@ class SameRulesIT extends AbstractHttpTestCase {
         scrutineer,
         record + "/entries",
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
+RawHttpUser chair = RawHttpUser.signedIn(baseUrl(), "amara-cole");
     String report = record + "/reviews/review-1/report";
     return List.of(
         new Refusal(
             "report has not been signed off",
             Binds.CURRENT_VERSION,
             () ->
-                unit.post(page(record) + "/reviews/review-1/steps/outcome-to-panel/do", "why", ""),
-            entry(
-                unit,
+                chair.post(page(record) + "/reviews/review-1/steps/outcome-to-panel/do", "why", ""), entry(chair,
                 record,
                 "{'do': 'do-step', 'review': 'review-1', 'step': 'outcome-to-panel'}")),
         new Refusal(

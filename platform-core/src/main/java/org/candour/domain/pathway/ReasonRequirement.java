@@ -11,6 +11,11 @@ import org.candour.domain.rule.Rule;
  *
  * @param onlyWhen the cases it applies to; empty means all
  * @param held the meeting mode it applies to; empty means any
+ * @param unlessHeard a step that makes the reason unnecessary, if it is completed or its owner is
+ *     at the meeting
  */
 public record ReasonRequirement(
-    Rule rule, Optional<Criterion> onlyWhen, Optional<MeetingMode> held) {}
+    Rule rule,
+    Optional<Criterion> onlyWhen,
+    Optional<MeetingMode> held,
+    Optional<String> unlessHeard) {}

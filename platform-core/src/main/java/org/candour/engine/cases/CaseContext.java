@@ -75,8 +75,7 @@ record CaseContext(
 
   /** No agency has been named yet, so any agency may consider itself involved. */
   boolean holdsBeforeReferral(Owner owner) {
-    return owner.isHeldBy(
-        person(), authority.day(), authority.seats(framework, assessment.facts()));
+    return isHeldBy(owner, person());
   }
 
   /** Whether the step is the caller's. One that each agency answers belongs only to those asked. */
@@ -313,18 +312,39 @@ record CaseContext(
       checkPrerequisites(step, result);
     }
     new StepTimingValidator(framework, step, result).checkCompleted(happened());
-    new RequiredReasons(step.step(), assessment.facts())
-        .owed(sitting(step.step().id()))
-        .forEach(result::addViolation);
+    checkReasons(step, result);
+  }
+
+  private void checkReasons(StepStatus step, ValidationResult result) {
+    RequiredReasons reasons = new RequiredReasons(step.step(), assessment.facts());
+    Optional<Sitting> sitting = sitting(step.step().id());
+    reasons.owed(sitting).forEach(result::addViolation);
+    reviewOf(step).stream()
+        .flatMap(review -> reasons.owedForUnheard(review, sitting, this::isHeldBy))
+        .forEach(
+            reason -> {
+              if (proposal.why().filter(why -> !why.isBlank()).isPresent()) {
+                result.addViolation(reason);
+              } else {
+                result.addNewestRequirement(reason, reason.message());
+              }
+            });
+  }
+
+  private boolean isHeldBy(Owner owner, PersonId holder) {
+    return owner.isHeldBy(holder, authority.day(), authority.seats(framework, assessment.facts()));
+  }
+
+  private Optional<ReviewStatus> reviewOf(StepStatus step) {
+    return proposal.events().stream()
+        .flatMap(event -> ReviewStepKey.from(event).stream())
+        .filter(key -> key.step().equals(step.step().id()))
+        .findFirst()
+        .flatMap(key -> assessment.review(key.review()));
   }
 
   private void checkPrerequisites(StepStatus step, ValidationResult result) {
-    Optional<ReviewStatus> review =
-        proposal.events().stream()
-            .flatMap(event -> ReviewStepKey.from(event).stream())
-            .filter(key -> key.step().equals(step.step().id()))
-            .findFirst()
-            .flatMap(key -> assessment.review(key.review()));
+    Optional<ReviewStatus> review = reviewOf(step);
     if (proposal.allowsGaps() && review.isPresent() && !step.waitsFor().isEmpty()) {
       new SkippedPrerequisites(review.get(), step).addTo(result);
     } else {

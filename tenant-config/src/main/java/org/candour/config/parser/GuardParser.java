@@ -50,7 +50,8 @@ final class GuardParser {
         new CriterionParser(context).parseOptional(section, "when"),
         section
             .optionalText("held")
-            .map(text -> KeywordSet.HELD.of(Optional.of(text), context.frameworkErrors())));
+            .map(text -> KeywordSet.HELD.of(Optional.of(text), context.frameworkErrors())),
+        section.optionalText("unless heard").map(steps::check));
   }
 
   /**

@@ -197,13 +197,22 @@ final class StepChapterBuilder {
                         ? " if no member attends in person"
                         : " if the group meets in person")
             .orElse("");
+    String unheard =
+        reasonRequirement
+            .unlessHeard()
+            .map(
+                id ->
+                    " for going ahead without "
+                        + FrameworkDisplayNames.quoted(stepName(id))
+                        + " or its owner’s attendance")
+            .orElse("");
     clauses
         .forKey("takes a reason")
         .addStatement(
             reasonRequirement.rule(),
             "Reason required",
             new ConditionDescriber(displayNames, reasonRequirement.onlyWhen())
-                .appendTo("A reason must be given" + held));
+                .appendTo("A reason must be given" + unheard + held));
   }
 
   private String stepName(String id) {

@@ -1,5 +1,6 @@
 package org.candour.config.mutation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +15,6 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.Sample;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
-import org.candour.config.mutation.RuleCoverage.Coverage;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
@@ -35,6 +35,12 @@ class FictionalFrameworkTest {
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));
   private static final int SAMPLE = 16;
   private static final int FLOOR = 85;
+
+  /**
+   * These refuse only what the engine does anyway: a referral from no agency, and a second review
+   * of the same type.
+   */
+  private static final Set<String> REDUNDANT = Set.of("FM-F-01", "FM-F-03", "FM-F-05", "FM-J-03");
 
   @Test
   void loads_as_data_alone_with_no_warnings() {
@@ -65,18 +71,16 @@ class FictionalFrameworkTest {
         framework.rules().values().stream()
             .filter(rule -> rule.level() != Enforcement.INFORM && !ofReviews.contains(rule))
             .map(rule -> rule.id().value())
+            .filter(id -> !REDUNDANT.contains(id))
             .filter(id -> !id.startsWith("FM-N-")) // no example covers the years after a case
             .collect(Collectors.toCollection(TreeSet::new));
-    Set<String> not = new TreeSet<>();
-    RuleCoverageCache.of(ID)
-        .coverage(Set.copyOf(Sample.of(4, rules)))
-        .forEach(
-            (rule, how) -> {
-              if (how != Coverage.YES) {
-                not.add(rule + " " + how);
-              }
-            });
-    assertEquals(Set.of(), not);
+    assertThat(Sample.of(4, rules))
+        .flatMap(
+            rule ->
+                EnforcementProof.of(ID)
+                    .prove(rule, example -> example.rules().contains(rule), List.of()))
+        .filteredOn(result -> !result.proved())
+        .isEmpty();
   }
 
   @Test

@@ -332,8 +332,6 @@ final class MutationGenerator {
             node.location().path(),
             description,
             rule,
-            () ->
-                RuleRemover.hoistRules(
-                    YamlTreeTransforms.put(root, node, other), root, Optional.empty())));
+            () -> RuleDefinitions.hoist(YamlTreeTransforms.put(root, node, other), root)));
   }
 }

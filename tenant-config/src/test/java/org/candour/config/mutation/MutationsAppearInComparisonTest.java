@@ -44,7 +44,7 @@ class MutationsAppearInComparisonTest {
         BoundedYamlParser.parse(BundledFrameworks.text(partnership), new ErrorCollector())
             .orElseThrow()
             .root();
-    PlainPolicy was = PlainPolicy.of(read(RuleRemover.hoistRules(root, root, Optional.empty())));
+    PlainPolicy was = PlainPolicy.of(read(RuleDefinitions.hoist(root, root)));
     String text = PolicyMarkdownRenderer.of(was);
     List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
     Collections.shuffle(bends, new Random(SEED));

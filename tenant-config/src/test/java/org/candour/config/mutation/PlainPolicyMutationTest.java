@@ -46,8 +46,7 @@ class PlainPolicyMutationTest {
         BoundedYamlParser.parse(BundledFrameworks.text(partnership), new ErrorCollector())
             .orElseThrow()
             .root();
-    Framework straight =
-        MutantParser.read(RuleRemover.hoistRules(root, root, Optional.empty())).orElseThrow();
+    Framework straight = MutantParser.read(RuleDefinitions.hoist(root, root)).orElseThrow();
     String text = describe(straight);
     List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
     Collections.shuffle(bends, new Random(SEED));

@@ -4,11 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.candour.config.example.Example;
 import org.candour.config.example.ExampleResult;
@@ -19,12 +16,10 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.time.WorkingCalendar;
 
 /**
- * Measures how well a framework's examples test it. A rule is covered if removing it makes one of
- * its examples fail. A mutation is detected if any example fails.
+ * Measures how well a framework's examples test it. A mutation is detected if any example fails.
  */
 public final class RuleCoverage {
   private final YamlNode.Keys document;
-  private final Framework framework;
   private final ExampleSuite examples;
   private final WorkingCalendar calendar;
   private final List<ExampleResult> failing;
@@ -40,7 +35,6 @@ public final class RuleCoverage {
       ExampleSuite examples,
       WorkingCalendar calendar) {
     this.document = document;
-    this.framework = framework;
     this.examples = examples;
     this.calendar = calendar;
     this.failing =
@@ -50,48 +44,9 @@ public final class RuleCoverage {
             .toList();
   }
 
-  /** The coverage of one rule. */
-  public enum Coverage {
-    /** Removing the rule makes one of its examples fail. */
-    YES,
-    /** The rule has examples, but none fails without it. */
-    NOT_NOTICED,
-    /** The rule is defined but has no example. */
-    NO_EXAMPLE,
-    /** The framework does not define the rule. */
-    NOT_STATED
-  }
-
   /** Returns the examples that fail on the unmodified framework. */
   public List<ExampleResult> failing() {
     return failing;
-  }
-
-  /** Returns the coverage of each rule. */
-  public Map<String, Coverage> coverage(Set<String> rules) {
-    Map<String, Coverage> all = new TreeMap<>();
-    rules.parallelStream()
-        .map(rule -> Map.entry(rule, coverage(rule)))
-        .toList()
-        .forEach(e -> all.put(e.getKey(), e.getValue()));
-    return all;
-  }
-
-  private Coverage coverage(String rule) {
-    if (!framework.rules().containsKey(rule)) {
-      return Coverage.NOT_STATED;
-    }
-    List<Example> otherExamples =
-        examples.all().stream().filter(e -> e.rules().contains(rule)).toList();
-    if (otherExamples.isEmpty()) {
-      return Coverage.NO_EXAMPLE;
-    }
-    return MutantParser.read(RuleRemover.of(document, rule))
-            .map(mutant -> examples.runner(mutant, calendar))
-            .filter(runner -> otherExamples.stream().anyMatch(e -> detects(e, runner)))
-            .isPresent()
-        ? Coverage.YES
-        : Coverage.NOT_NOTICED;
   }
 
   /**

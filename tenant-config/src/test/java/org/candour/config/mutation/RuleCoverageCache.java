@@ -2,11 +2,6 @@ package org.candour.config.mutation;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.candour.config.BundledFrameworks;
-import org.candour.config.calendar.BankHolidays;
-import org.candour.config.error.ErrorCollector;
-import org.candour.config.yaml.BoundedYamlParser;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Caches the rule coverage of each bundled framework, because computing it runs every example. */
@@ -20,13 +15,8 @@ final class RuleCoverageCache {
   }
 
   private static RuleCoverage compute(PartnershipId partnership) {
-    Framework framework = BundledFrameworks.framework(partnership);
+    EnforcementProof bundled = EnforcementProof.of(partnership);
     return new RuleCoverage(
-        BoundedYamlParser.parse(BundledFrameworks.text(partnership), new ErrorCollector())
-            .orElseThrow()
-            .root(),
-        framework,
-        BundledFrameworks.examples(partnership),
-        BankHolidays.of(framework.bankHolidays()));
+        bundled.document(), bundled.framework(), bundled.examples(), bundled.calendar());
   }
 }

@@ -33,18 +33,7 @@ public final class RuleRegister {
    * @param partnership the id of the partnership whose framework states it
    * @param topic the topic letter, from A (bodies) to U (the framework itself)
    */
-  public record Row(String id, String partnership, String topic, Kind kind, String message) {
-    /** Every topic except meetings, audits, matters outside a case and the framework itself. */
-    private static final String TOPICS = "ABCEFGHIJKLMNOP";
-
-    /**
-     * Returns whether a framework must implement the rule: it is enforced or calculated, and its
-     * topic is in scope.
-     */
-    public boolean required() {
-      return TOPICS.contains(topic) && (kind == Kind.ENFORCE || kind == Kind.DERIVE);
-    }
-  }
+  public record Row(String id, String partnership, String topic, Kind kind, String message) {}
 
   /** Returns all rows, in file order. */
   public static List<Row> rows() {

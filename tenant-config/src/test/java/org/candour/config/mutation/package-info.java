@@ -1,6 +1,6 @@
 /**
- * Rule coverage and mutation testing for frameworks. A rule in the register counts as covered if
- * removing it makes an example fail, and the mutation score is the share of mutated frameworks that
+ * Rule coverage and mutation testing for frameworks. A rule counts as enforced if loosening it
+ * changes what happens in its tests, and the mutation score is the share of mutated frameworks that
  * the examples detect. Depends on the framework parsers and the examples.
  */
 @NullMarked

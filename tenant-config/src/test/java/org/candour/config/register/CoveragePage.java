@@ -55,7 +55,9 @@ final class CoveragePage {
       - **Remains:** Candour does not do all that the rule asks. Each is listed with the reason.
 
       [`evidence.csv`](../src/test/resources/register/evidence.csv) names the tests of each enforced or recorded rule, and the steps
-      that show each piece of guidance. The build checks that they exist. Whether they do justice to the rule is a judgement, and the
+      that show each piece of guidance. The build checks that they exist, and [proves each enforced rule](changing.md#proving-that-a-rule-is-enforced):
+      when the rule is loosened, a verdict, date, status or reader in its named test must change. One loosening is enough, so
+      a rule with several clauses may have only one proved. Whether the tests do justice to the rule is a judgement, and the
       partnerships have not confirmed it. After changing that file, run `RuleEvidenceTest` and copy `target/coverage.md` over this page.
 
       """;

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.candour.config.example.Example;
 
 /**
  * One line of {@code register/evidence.csv}: the state of a source rule in the product.
@@ -15,6 +16,8 @@ import java.util.Objects;
  *     guidance, as {@code review/step}; or why a rule remains
  */
 public record RuleEvidence(String rule, State state, String detail) {
+  private static final String BREACH = "Breach.";
+
   public enum State {
     /** The product refuses or flags a breach, or calculates what the rule asks. */
     ENFORCED,
@@ -48,17 +51,27 @@ public record RuleEvidence(String rule, State state, String detail) {
 
   /** Returns the named test methods, each as {@code Class#method}. */
   List<String> methods() {
-    return names().stream().filter(name -> name.contains("#")).toList();
+    return tests().stream().filter(name -> name.contains("#")).toList();
   }
 
   /** Returns the ids of the named examples, which are in the rule's own framework. */
   List<String> examples() {
-    return names().stream().filter(name -> !name.contains("#")).toList();
+    return tests().stream()
+        .filter(name -> !name.contains("#") && !name.startsWith(BREACH))
+        .toList();
   }
 
-  /** Whether the rule is enforced and its evidence includes an example, not only test methods. */
-  public boolean isEnforcedByExample() {
-    return state == State.ENFORCED && !examples().isEmpty();
+  /** Whether this is a named example, or one of its rows. */
+  public boolean names(Example example) {
+    return examples().contains(example.id().replaceFirst("\\[\\d+]$", ""));
+  }
+
+  /** Returns the named constants of {@code Breach}. */
+  public List<String> breaches() {
+    return tests().stream()
+        .filter(name -> name.startsWith(BREACH))
+        .map(name -> name.substring(BREACH.length()))
+        .toList();
   }
 
   /** Whether the line names tests or examples. */
@@ -66,7 +79,7 @@ public record RuleEvidence(String rule, State state, String detail) {
     return state == State.ENFORCED || state == State.RECORDED;
   }
 
-  private List<String> names() {
+  private List<String> tests() {
     return isTested() ? List.of(detail.split(" ", -1)) : List.of();
   }
 }

@@ -27,9 +27,10 @@ import org.junit.jupiter.api.Test;
  * Checks {@code register/evidence.csv}, which gives each rule's state on the coverage page.
  *
  * <p>{@code enforced} and {@code recorded} name the examples that list the rule, or tests as {@code
- * Class#method}, separated by spaces. {@code guidance} names the steps that show it, as {@code
- * review/step}. {@code remains} gives a reason, and {@code background} needs nothing. {@code
- * register/concepts.csv} maps the documents' concepts to keys.
+ * Class#method}, separated by spaces. An enforced rule needs an example or a {@code Breach.NAME}
+ * among them, because only those can be run against a loosened framework. {@code guidance} names
+ * the steps that show it, as {@code review/step}. {@code remains} gives a reason, and {@code
+ * background} needs nothing. {@code register/concepts.csv} maps the documents' concepts to keys.
  */
 @DisplayName("The evidence for each rule of the source documents")
 class RuleEvidenceTest {

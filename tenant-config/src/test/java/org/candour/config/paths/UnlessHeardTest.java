@@ -1,0 +1,67 @@
+package org.candour.config.paths;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.paths.CaseDriver.text;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.body.Actor;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.Engine;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@DisplayName("A decision that takes a reason unless the scrutineer is heard")
+class UnlessHeardTest {
+  @ParameterizedTest
+  @EnumSource(Strictness.class)
+  void is_refused_without_them_unless_the_client_is_older_and_then_is_flagged(
+      Strictness strictness) {
+    CaseDriver difference =
+        CaseDriver.of("mk-together").post("mk-together-team", "director-adults", "chief-constable");
+    difference
+        .by("director-adults")
+        .refers("professional-difference", "mkcc", Map.of(), Map.of("difference", text("A plan.")));
+    difference.by("mk-together-team").does(difference.done("senior-management", "not-resolved"));
+    difference.by("director-adults").does(difference.done("representative", "not-resolved"));
+    String meeting =
+        difference.by("mk-together-team").meeting("lsp", "decision", "chief-constable");
+    JournalEvent decision =
+        difference.decides(
+            "lsp", meeting, "decision", "decided", Map.of("decided", text("It stands.")));
+
+    Ruling ruling =
+        Engine.validate(
+            difference.caseFile(),
+            new Proposal(
+                List.of(decision),
+                new AtInstant(difference.now()),
+                difference.now(),
+                new Actor(new PersonId("mk-together-team"), "somebody"),
+                EntryBasis.ACT,
+                Optional.empty(),
+                strictness,
+                false));
+
+    if (strictness == Strictness.FULL) {
+      assertThat(((Ruling.Refused) ruling).reasons())
+          .extracting(Reason::field)
+          .containsExactly(Optional.of("why"));
+    } else {
+      assertThat(((Ruling.Admitted) ruling).entries().get(0).verdict().marks())
+          .filteredOn(flag -> flag.kind() == EntryFlag.Kind.GAP)
+          .extracting(EntryFlag::rule)
+          .containsExactly(Optional.of("MK-J-05"));
+    }
+  }
+}
