@@ -13,6 +13,7 @@ tags: { local-authority: the council, police: the police, business-unit: the bus
 national documents: [Handbook]
 national rules: [WS-A-01]
 departures: { WS-A-01: The guidance changed. }
+departures cover: { WS-A-01: 5d41402a 7b52009b }
 agencies:
   council: { name: Westshire Council, is: [local-authority], follows: Old Council, took over: { borough: Westshire Borough } }
   force: { name: Westshire Constabulary, is: police }

@@ -81,7 +81,7 @@ x-key-groups:
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
   # The previous release cannot parse a policy that has one, as a key or as a value.
   unreleased: [means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
-    unless heard]
+    unless heard, departures cover, sign off]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -151,6 +151,13 @@ $defs:
         additionalProperties:
           $ref: '#/$defs/text'
         examples: ['{ NS-H-01: The guidance changed in June. }']
+      departures cover:
+        title: Changes that those reasons were given for
+        description: Fingerprints of each reason and its changes, by rule id. The editor writes them, and asks again if the rule is weakened further.
+        type: object
+        additionalProperties:
+          $ref: '#/$defs/text'
+        examples: ['{ NS-H-01: 5d41402a 7b52009b }']
       changes approved by:
         title: Who approves changes to this policy?
         x-names: [posts]

@@ -66,6 +66,7 @@ final class FrameworkRootParser {
     root.optionalText(NationalRuleParser.PANEL)
         .ifPresent(id -> context.names().check(SymbolKind.OUTSIDE, id));
     texts(root, NationalRuleParser.DEPARTURES);
+    texts(root, NationalRuleParser.COVERED);
     context.duties().read(root);
     root.items("rules")
         .forEach(node -> YamlSection.read(node, context.frameworkErrors(), context.rules()::of));

@@ -1,5 +1,6 @@
 package org.candour.api.policy;
 
+import org.candour.domain.pathway.StepGraph;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.PathwayGraph;
-import org.candour.config.pathway.PathwayLayout;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
 import org.candour.domain.framework.Framework;
@@ -51,7 +52,7 @@ public record PathwaysResponse(List<PathwayOutline> pathways) implements JsonRes
                         summary.name(),
                         summary.owner(),
                         summary.deadline(),
-                        PathwayGraph.linkCodes(PathwayGraph.links(summary.step())),
+                        PathwayGraph.linkCodes(StepGraph.links(summary.step())),
                         dates.due(summary.step()),
                         Optional.ofNullable(unreachable.get(summary.step().id()))
                             .map(UnreachableSteps.Finding::why)))

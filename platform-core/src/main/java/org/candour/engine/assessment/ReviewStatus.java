@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
@@ -202,6 +203,11 @@ public record ReviewStatus(
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the steps in the order of the diagram, for a list that people see. */
+  public List<StepStatus> stepsAsDrawn() {
+    return statusesOf(PathwayLayout.of(type).steps());
   }
 
   /** Returns the statuses of those of the steps that it includes. */

@@ -179,10 +179,22 @@ record StepDeadlineBuilder(
 
   /** Returns the step's own limits, plus those counted back from a later planned step. */
   private List<TimeLimit> limits(Step step) {
+    List<TimeLimit> own = step.limits();
+    if (own.isEmpty()
+        && !step.isReplaced()
+        && !leadTimes.type().isMatter()
+        && step.owner() instanceof Owner.ByAgency) {
+      // Agencies are listed, asked and chased by their deadlines, so each needs an undated one.
+      own =
+          List.of(
+              new TimeLimit(
+                  step.rule(),
+                  new TimeLimitShape.SetByCase("The policy does not set a deadline."),
+                  false,
+                  Optional.empty()));
+    }
     List<TimeLimit> back = leadTimes.countedBack(step.id(), review);
-    return back.isEmpty()
-        ? step.limits()
-        : Stream.concat(step.limits().stream(), back.stream()).toList();
+    return back.isEmpty() ? own : Stream.concat(own.stream(), back.stream()).toList();
   }
 
   private List<StepDeadline> expandRecurrence(Count count, StepStatus status, StepDeadline due) {

@@ -4,10 +4,12 @@ import java.util.Set;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AgencyRequestValidator;
 import org.candour.engine.validation.ValidationResult;
 
@@ -33,6 +35,7 @@ final class AgencyEventValidator {
     } else {
       context
           .review(agenciesNamed.review(), result)
+          .filter(review -> review.steps().stream().noneMatch(AgencyEventValidator::awaitsRequest))
           .flatMap(ReviewStatus::closed)
           .ifPresent(closed -> result.addViolation(closed.reason("Adding agencies")));
     }
@@ -49,6 +52,15 @@ final class AgencyEventValidator {
         .filter(a -> !known.contains(a))
         .forEach(
             a -> result.addViolation(CaseEventValidator.unknown(a, "agencies", known, "agency")));
+  }
+
+  /**
+   * A return that is needed after the review has ended cannot be given until an agency is asked.
+   */
+  private static boolean awaitsRequest(StepStatus status) {
+    return status.state() == StepStatus.State.OPEN
+        && status.step().guard().evenWhenClosed()
+        && status.step().owner() instanceof Owner.EachInvolvedAgency;
   }
 
   private static void validateAgenciesAsked(

@@ -24,7 +24,7 @@ public record ChallengeSubjects(Assessment assessment) {
     for (ReviewStatus review : assessment.reviews()) {
       ReviewType type = review.type();
       String id = review.review();
-      for (StepStatus status : review.steps()) {
+      for (StepStatus status : review.stepsAsDrawn()) {
         Step step = status.step();
         if (status.state() != StepStatus.State.NOT_ASKED
             && (step instanceof Step.Decision || document(type, step).isPresent())) {

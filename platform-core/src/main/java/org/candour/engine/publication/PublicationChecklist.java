@@ -40,7 +40,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   public List<Item> items(ReleasableFiles files, Optional<String> answer) {
     return Stream.of(
             files.required(answer).stream().map(document -> document(document, files)),
-            review.steps().stream().filter(this::isListed).map(this::item),
+            review.stepsAsDrawn().stream().filter(this::isListed).map(this::item),
             step.due().stream().flatMap(this::waitingPeriods))
         .flatMap(items -> items)
         .toList();

@@ -19,6 +19,7 @@ import org.candour.domain.journal.PastStep;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -165,14 +166,14 @@ public final class UnderWayOutline {
         .ofCase()
         .ifPresent(
             duties ->
-                duties.steps().stream()
+                PathwayLayout.of(duties).steps().stream()
                     .filter(duty -> isListed(duty) && concernsType(duty))
                     .forEach(
                         duty ->
                             byStage
                                 .computeIfAbsent(0, first -> new ArrayList<>())
                                 .add(listed(duty, duties))));
-    for (Step step : type.steps()) {
+    for (Step step : PathwayLayout.of(type).steps()) {
       if (isListed(step)) {
         byStage
             .computeIfAbsent(

@@ -111,6 +111,11 @@ public abstract class BuilderForm {
     return DependentEdits.apply(policy, edited);
   }
 
+  /** Returns why a text that has no new errors would still not do what the form shows. */
+  List<PolicyFieldError> objections(String edited) {
+    return List.of();
+  }
+
   /** Returns the values with which the form opens. */
   public final FormValues values() {
     FormValues values = new FormValues();
@@ -148,6 +153,9 @@ public abstract class BuilderForm {
           path);
     }
     List<PolicyFieldError> errors = text.equals(policy.yaml()) ? List.of() : newErrors(text, path);
+    if (errors.isEmpty()) {
+      errors = objections(text);
+    }
     return new Result(errors, errors.isEmpty() ? text : policy.yaml(), path);
   }
 

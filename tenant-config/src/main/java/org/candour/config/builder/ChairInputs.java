@@ -103,6 +103,8 @@ record ChairInputs(SourceInputs source, PolicyNode panel) {
     if (!chair.equals(current())) {
       if (!chair.has("rule")) {
         source.defineRule(entries, document, chair, sentence, "refuse");
+      } else {
+        source.cite(entries, document, chair, sentence);
       }
       changed.set(KEY, chair);
     }

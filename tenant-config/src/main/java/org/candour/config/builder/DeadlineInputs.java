@@ -12,7 +12,6 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
-import org.candour.config.form.RuleForm;
 import org.candour.config.form.SectionNames;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
@@ -107,7 +106,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   }
 
   private List<PolicyFormOption> otherSteps() {
-    return new StepOrder(root.at(stepsPath)).stepsExcept(id);
+    return StepOrder.asDrawn(policy, stepsPath).stepsExcept(id);
   }
 
   private static boolean isEachAgency(String owner) {
@@ -243,8 +242,8 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
       firstLimit(step).ifPresent(limit -> remove(step, limit));
       return;
     }
-    if (KeyGroup.TIME_LIMIT_SHAPES.occursIn(step) && hasAnotherSource(entries)) {
-      detach(entries, document, step);
+    if (entries.changed(TYPE, type + "-of", type + "-after") || entries.amountChanged(type)) {
+      firstLimit(step).ifPresent(changed -> citeSource(entries, document, step, changed));
     }
     boolean adding = firstLimit(step).isEmpty();
     PolicyNode limit = firstLimit(step).orElseGet(PolicyNode::empty);
@@ -273,29 +272,45 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     if (entries.changed(TYPE, "extended-by") && !entries.is("extended-by", FormField.KEEP)) {
       applyExtension(entries, document, limit);
     }
-  }
-
-  /** Whether the deadline is new where the step's source set none, or comes with its own source. */
-  private static boolean hasAnotherSource(Entries entries) {
-    String type = entries.text(TYPE);
-    boolean changed =
-        entries.changed(TYPE, type + "-of", type + "-after") || entries.amountChanged(type);
-    return changed
-        && (entries.initial().is(TYPE, "case")
-            || entries.changed(RuleForm.DOCUMENT, RuleForm.SECTION));
+    if (type.equals("case")
+        && entries.changed(TYPE, type)
+        && !limit.has("day set by")
+        && !limit.has("extension")) {
+      entries.reject("extended-by", "Select who sets the date for each case");
+    }
   }
 
   /**
-   * Gives a limit that is written on its step, and so shares the step's rule, a rule of its own.
+   * Cites the form's source for a changed limit, if one was given or the old source set no date.
    */
-  private void detach(Entries entries, PolicyDocument document, PolicyNode step) {
+  private void citeSource(
+      Entries entries, PolicyDocument document, PolicyNode step, PolicyNode limit) {
+    SourceInputs source = new SourceInputs(policy);
+    boolean first = entries.initial().is(TYPE, "case") && entries.changed(TYPE);
+    if (!first && !source.isAnother(entries, limit.has("rule") ? limit : step)) {
+      return;
+    }
+    PolicyNode own = KeyGroup.TIME_LIMIT_SHAPES.occursIn(step) ? detach(step) : limit;
+    if (first) {
+      source.defineRule(
+          entries,
+          document,
+          own.remove(KeyGroup.RULE_DEFINITION.keys()),
+          sentence(entries),
+          "remind");
+    } else {
+      source.cite(entries, document, own.putIfAbsent("rule", step.text("rule")), sentence(entries));
+    }
+  }
+
+  /** Moves a limit that is written on its step into the list, where it can have its own rule. */
+  private static PolicyNode detach(PolicyNode step) {
     List<String> keys = new ArrayList<>(KeyGroup.TIME_LIMIT_TERMS.keys());
     keys.add("extension");
-    PolicyNode limit = PolicyNode.empty();
-    new SourceInputs(policy).defineRule(entries, document, limit, sentence(entries), "remind");
-    limit.putAll(step.only(keys).copy());
+    PolicyNode limit = step.only(keys).copy();
     step.remove(keys);
     step.set("limits", Stream.concat(Stream.of(limit), step.items("limits").stream()).toList());
+    return limit;
   }
 
   private static void remove(PolicyNode step, PolicyNode limit) {
@@ -320,14 +335,14 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
         limit.set(
             "before",
             event.startsWith(MEETING) && entries.changed("ahead-of")
-                ? meeting(document, event.substring(MEETING.length()))
+                ? meeting(document, event.substring(MEETING.length()), "")
                 : event);
       }
       case "meeting" -> {
         String after = entries.text("meeting-after");
         limit.set(
             "by",
-            meeting(document, entries.required(type, "Select the panel or group"))
+            meeting(document, entries.required(type, "Select the panel or group"), after)
                 + (after.isEmpty() || after.equals("referral") ? "" : " after " + after));
       }
       case "answer" -> limit.set("by", Map.of("answer", question(entries, document)));
@@ -354,14 +369,18 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   }
 
   /**
-   * A case reaches a panel's agenda only through one of its steps; otherwise any meeting counts.
+   * A case reaches a panel's agenda only for a step that it has yet to take at a meeting; otherwise
+   * any meeting counts.
    */
-  private String meeting(PolicyDocument document, String body) {
-    PolicyNode steps = document.open(stepsPath);
-    return (steps.keys().stream().anyMatch(step -> steps.get(step).text("who").equals(body))
-            ? MEETING
-            : ANY_MEETING)
-        + body;
+  private String meeting(PolicyDocument document, String body, String after) {
+    StepOrder order = new StepOrder(document.open(stepsPath));
+    boolean onAgenda =
+        order.steps().children().stream()
+            .filter(
+                step -> step.text("who").equals(body) && (!step.has("duty") || step.has("met by")))
+            .anyMatch(
+                step -> !step.key().equals(after) && !order.leadingTo(after).contains(step.key()));
+    return (onAgenda ? MEETING : ANY_MEETING) + body;
   }
 
   /** Returns the id of the question that gives the date, adding it if necessary. */
@@ -390,21 +409,18 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
 
   private void applyExtension(Entries entries, PolicyDocument document, PolicyNode limit) {
     String approver = entries.text("extended-by");
+    String sentence =
+        "The deadline for “" + entries.text("name") + "” can be extended with approval.";
     if (limit.has("set by case") && !limit.has("extension")) {
       limit.set("day set by", approver);
     } else if (approver.isEmpty()) {
       limit.remove("extension", "day set by");
     } else if (limit.get("extension").isMapping()) {
-      limit.get("extension").set("by", approver);
+      new SourceInputs(policy)
+          .cite(entries, document, limit.get("extension").set("by", approver), sentence);
     } else {
       PolicyNode extension = PolicyNode.empty();
-      new SourceInputs(policy)
-          .defineRule(
-              entries,
-              document,
-              extension,
-              "The deadline for “" + entries.text("name") + "” can be extended with approval.",
-              "refuse");
+      new SourceInputs(policy).defineRule(entries, document, extension, sentence, "refuse");
       limit.remove("day set by");
       limit.set("extension", extension.set("by", approver));
     }

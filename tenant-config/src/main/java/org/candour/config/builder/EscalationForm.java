@@ -43,7 +43,8 @@ final class EscalationForm extends BuilderForm {
     List<PolicyFormOption> decisions = new ArrayList<>();
     PolicyNode reviews = root.get("reviews");
     for (String review : reviews.keys()) {
-      StepOrder order = new StepOrder(reviews.get(review).get("steps"));
+      StepOrder order =
+          StepOrder.asDrawn(policy, PolicyPath.of("reviews").child(review).child("steps"));
       order.steps().keys().stream()
           .filter(step -> order.steps().get(step).has("decision"))
           .map(
@@ -186,6 +187,16 @@ final class EscalationForm extends BuilderForm {
             entries.text(row.field("within")).isEmpty() ? "" : entries.amount(row.field("within")));
         if (entries.text(row.field("within")).isEmpty()) {
           stage.set("including the day", "").set("closed office days count", "");
+        } else if (!id.isEmpty() && source.isAnother(entries, stage.has("rule") ? stage : route)) {
+          source.cite(
+              entries,
+              document,
+              stage.putIfAbsent("rule", route.text("rule")),
+              "This stage of “"
+                  + entries.text("name")
+                  + "” is due within "
+                  + stage.text("within")
+                  + ".");
         }
       }
       stages.add(stage);

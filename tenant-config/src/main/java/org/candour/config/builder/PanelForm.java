@@ -274,6 +274,7 @@ final class PanelForm extends BuilderForm {
     PolicyNode setting = panel.open(key);
     if (setting.has("rule")) {
       PolicyDocument.reword(setting, sentence.apply(entries.initial()), sentence.apply(entries));
+      source.cite(entries, document, setting, sentence.apply(entries));
     } else {
       source.defineRule(
           entries,

@@ -3,10 +3,15 @@ package org.candour.config.builder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.pathway.IdleSettings;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.Meaning;
@@ -41,7 +46,7 @@ public final class PathwayStepForm extends BuilderForm {
     this.stepsPath = stepsPath;
     this.id = id;
     this.step = root.at(stepsPath).get(id);
-    this.order = new StepOrder(root.at(stepsPath));
+    this.order = StepOrder.asDrawn(policy, stepsPath);
     this.source = new SourceInputs(policy);
     this.deadline = new DeadlineInputs(policy, root, stepsPath, id);
     this.decisionOptions =
@@ -271,14 +276,57 @@ public final class PathwayStepForm extends BuilderForm {
       case APPROVAL -> applyApproval(entries, document, stepId);
       default -> applyTask(entries, changed);
     }
+    if (id.isEmpty()) {
+      StepRelinker relinker = new StepRelinker(document.open(stepsPath));
+      relinker.insert(stepId, entries.all(BEFORE));
+      if (kind.equals(APPROVAL) && entries.ticked(GATE)) {
+        relinker.holdFor(stepId);
+      }
+      if (kind.equals(APPROVAL)) {
+        entries.all(BEFORE).stream()
+            .filter(relinker::hasChangedBranch)
+            .findFirst()
+            .ifPresent(
+                later ->
+                    entries.reject(
+                        BEFORE,
+                        "“"
+                            + order.name(later)
+                            + "” is also needed in cases that never reach this approval. Clear its box, or select another decision"));
+      }
+    }
     deadline.apply(entries, document, changed);
     if (entries.changed(AFTER, BEFORE, "on")
+        && !order.isInCycle(stepId)
         && new StepOrder(document.open(stepsPath)).isInCycle(stepId)) {
       entries.reject(
           AFTER,
           "These steps would wait for each other, so none could start. To repeat a step, give a decision an option that goes back to it");
     }
     return stepsPath.child(stepId);
+  }
+
+  @Override
+  List<PolicyFieldError> objections(String edited) {
+    List<IdleSettings.Finding> known = idleSettings(policy.yaml());
+    return idleSettings(edited).stream()
+        .filter(finding -> known.stream().noneMatch(finding::isLike))
+        .map(
+            finding ->
+                new PolicyFieldError(finding.deadline() ? "deadline" : AFTER, finding.message()))
+        .limit(1)
+        .toList();
+  }
+
+  private List<IdleSettings.Finding> idleSettings(String text) {
+    return ParsedDraft.of(text, UploadContext.unknown()).lenientFramework().stream()
+        .flatMap(framework -> framework.pathways().stream())
+        .filter(review -> PathwayGraph.stepsPath(review).equals(stepsPath.text()))
+        .flatMap(
+            review ->
+                review.steps().stream()
+                    .flatMap(other -> new IdleSettings(review, other).findings()))
+        .toList();
   }
 
   private String sentence(Entries entries) {
@@ -295,23 +343,26 @@ public final class PathwayStepForm extends BuilderForm {
   }
 
   private void applyOrder(Entries entries, PolicyDocument document, String stepId) {
-    StepOrder changed = new StepOrder(document.open(stepsPath));
-    PolicyNode own = changed.steps().get(stepId);
+    PolicyNode own = document.open(stepsPath).get(stepId);
     if (entries.changed(AFTER)) {
       StepOrder.setLinks(own, StepOrder.AFTER, entries.all(AFTER));
     }
     if (id.isEmpty()) {
+      StepOrder written = new StepOrder(root.at(stepsPath));
       List<String> later =
-          order.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
-      later.forEach(other -> changed.insertBefore(other, stepId));
+          written.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
       later.stream()
           .findFirst()
-          .or(() -> order.firstBelow(entries.all(AFTER)))
+          .or(() -> written.firstBelow(entries.all(AFTER)))
           .ifPresent(first -> document.placeAbove(stepsPath.child(stepId), stepsPath.child(first)));
       boolean laterStays =
           later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));
-      if (!kind(entries).equals(APPROVAL)
-          && (order.followsClosure(entries.all(AFTER)) || laterStays)) {
+      // An approval outlasts an ending by its own decision without being told to.
+      boolean stays =
+          kind(entries).equals(APPROVAL)
+              ? order.steps().get(entries.text("on")).text("even when closed").equals("yes")
+              : order.followsClosure(entries.all(AFTER)) || laterStays;
+      if (stays) {
         own.set("even when closed", "yes");
       }
     }
@@ -347,9 +398,6 @@ public final class PathwayStepForm extends BuilderForm {
       changed.open("outcomes").open("sent-back").set("name", "Sent back").set("then", "goes back");
       askForReasons(entries, document, changed, "Why is it being sent back?")
           .set("for", "sent-back");
-      if (entries.ticked(GATE)) {
-        new StepOrder(document.open(stepsPath)).holdFor(stepId);
-      }
     }
   }
 

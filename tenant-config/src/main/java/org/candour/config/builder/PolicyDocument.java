@@ -76,7 +76,7 @@ final class PolicyDocument {
     }
   }
 
-  /** Writes a new entry above a sibling, because cases list steps in document order. */
+  /** Writes a new entry above a sibling, so that the text reads in the order of the work. */
   void placeAbove(PolicyPath path, PolicyPath sibling) {
     placements.put(path.text(), sibling.text());
   }

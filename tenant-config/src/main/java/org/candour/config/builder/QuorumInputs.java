@@ -172,6 +172,7 @@ record QuorumInputs(EditablePolicy policy, PolicyNode root, PolicyNode panel) {
     String total = entries.text("quorum-total");
     String needed =
         switch (entries.text(TYPE)) {
+          case FormField.KEEP -> "the members that this policy requires";
           case "partners" -> "all three safeguarding partners";
           case "count" -> "at least " + entries.text("quorum-count") + " members";
           case "majority" -> "more than half of its members";

@@ -2,13 +2,17 @@ package org.candour.config.builder;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.config.form.DefaultSource;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.RuleForm;
+import org.candour.config.form.SharedRule;
+import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.tree.PolicyNode;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 
 /** The last part of a builder form: the source that new rules cite. Every field has a default. */
@@ -46,7 +50,9 @@ record SourceInputs(EditablePolicy policy) {
     return new InputGroup(
         "source",
         "Source",
-        usual.isEmpty() ? "Any rule that you add here will cite this document." : "",
+        usual.isEmpty()
+            ? "Any rule that you add here will cite this source. So will a deadline or meeting rule that you change, if you name a document."
+            : "",
         List.of(),
         "",
         inputs);
@@ -67,6 +73,62 @@ record SourceInputs(EditablePolicy policy) {
 
   void defineRule(
       Entries entries, PolicyDocument document, PolicyNode section, String message, String level) {
+    document.defineRule(section, message, citation(entries, document), level);
+  }
+
+  /** Returns whether the author named a source that a section's rule does not already cite. */
+  boolean isAnother(Entries entries, PolicyNode section) {
+    if (DefaultSource.isUnnamed(entries.submission())) {
+      return false;
+    }
+    String cited = definition(section).text("cites");
+    String key =
+        new NewSourceDocument(policy, entries.submission())
+            .withDocumentKey()
+            .text(RuleForm.DOCUMENT);
+    String part = entries.text(RuleForm.SECTION);
+    return part.isEmpty() ? !cited.split(",", -1)[0].equals(key) : !cited.equals(key + ", " + part);
+  }
+
+  /**
+   * Makes a changed setting cite the source that the author named, if any. A rule that is national
+   * or governs anything else is left as it is, and the setting gets one of its own with the same
+   * standing.
+   */
+  void cite(Entries entries, PolicyDocument document, PolicyNode section, String message) {
+    if (!isAnother(entries, section)) {
+      return;
+    }
+    String id = section.text("rule");
+    boolean national =
+        policy
+            .framework()
+            .map(framework -> framework.rules().get(id))
+            .filter(Rule::national)
+            .isPresent();
+    if (section.has("says") && !national && new SharedRule(policy, id).places().size() == 1) {
+      section.set("cites", citation(entries, document));
+      return;
+    }
+    PolicyNode old = definition(section);
+    defineRule(entries, document, section.remove("assumed"), message, old.text("level"));
+    section.putAll(old.only(List.of("set aside by")));
+    if (national) {
+      List<String> marked = new ArrayList<>(document.root().texts(NationalRuleParser.RULES));
+      marked.add(section.text("rule"));
+      document.root().set(NationalRuleParser.RULES, marked);
+    }
+  }
+
+  private PolicyNode definition(PolicyNode section) {
+    return policy
+        .ruleDefinitionPath(section.text("rule"))
+        .map(policy::at)
+        .orElse(PolicyNode.MISSING);
+  }
+
+  /** Returns the citation on the form, adding its document to the policy if necessary. */
+  private String citation(Entries entries, PolicyDocument document) {
     NewSourceDocument added = new NewSourceDocument(policy, entries.submission());
     added.validate().forEach(error -> entries.reject(error.name(), error.message()));
     entries.required(RuleForm.DOCUMENT, "Select the source document");
@@ -76,6 +138,6 @@ record SourceInputs(EditablePolicy policy) {
       documents.set(key, entries.text(NewSourceDocument.NAME));
     }
     String part = entries.sentence(RuleForm.SECTION);
-    document.defineRule(section, message, part.isEmpty() ? key : key + ", " + part, level);
+    return part.isEmpty() ? key : key + ", " + part;
   }
 }

@@ -21,7 +21,8 @@ public record StepBypass(EditablePolicy policy, List<String> relinked) {
     }
     PolicyDocument document = new PolicyDocument(policy);
     StepOrder order = new StepOrder(document.root().at(path.parent()));
-    List<String> names = order.bypass(path.key()).stream().map(order::name).toList();
+    List<String> names =
+        new StepRelinker(order.steps()).bypass(path.key()).stream().map(order::name).toList();
     return new StepBypass(EditablePolicy.of(document.text()).orElse(policy), names);
   }
 }

@@ -4,15 +4,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.SectionNames;
 import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
+import org.candour.domain.pathway.StepBranches;
+import org.candour.domain.pathway.StepGuard.After;
 
 /**
  * The order of the steps in a review type. A link is written as a step id, or as {@code
@@ -21,6 +26,13 @@ import org.candour.config.tree.PolicyNode;
 record StepOrder(PolicyNode steps) {
   static final String AFTER = "after";
   static final String AFTER_ONE_OF = "after one of";
+
+  /** Returns a copy of a policy's steps in the order of the diagram, for a form to offer. */
+  static StepOrder asDrawn(EditablePolicy policy, PolicyPath stepsPath) {
+    PolicyNode steps = PolicyNode.empty();
+    policy.lexicon().asDrawn(policy.at(stepsPath)).forEach(step -> steps.put(step.key(), step));
+    return new StepOrder(steps);
+  }
 
   /** Returns the links under one of a step's keys. */
   static List<String> links(PolicyNode step, String key) {
@@ -99,38 +111,57 @@ record StepOrder(PolicyNode steps) {
 
   /** Returns whether a step waits for itself, directly or through other steps. */
   boolean isInCycle(String id) {
-    return awaitedBy(id).contains(id);
+    return leadingTo(id).contains(id);
   }
 
-  /** Returns the steps that one waits for, directly or through others. */
-  private Set<String> awaitedBy(String id) {
-    Set<String> seen = new HashSet<>();
+  /** Returns the links that a step needs, including the decision that it responds to. */
+  List<String> needed(String id) {
+    return Stream.concat(links(steps.get(id), AFTER).stream(), steps.get(id).texts("on").stream())
+        .toList();
+  }
+
+  List<String> alternatives(String id) {
+    return links(steps.get(id), AFTER_ONE_OF);
+  }
+
+  /** Returns the steps that one always waits for, directly or through others, nearest first. */
+  Set<String> awaitedBy(String id) {
+    return reachedFrom(id, step -> needed(step).stream());
+  }
+
+  /** Returns the steps that can lead to one, nearest first. */
+  Set<String> leadingTo(String id) {
+    return reachedFrom(
+        id,
+        step ->
+            Stream.of(needed(step), alternatives(step), links(steps.get(step), "only who answered"))
+                .flatMap(List::stream));
+  }
+
+  private static Set<String> reachedFrom(String id, Function<String, Stream<String>> links) {
+    Set<String> seen = new LinkedHashSet<>();
     Deque<String> next = new ArrayDeque<>(List.of(id));
     while (!next.isEmpty()) {
-      PolicyNode step = steps.get(next.remove());
-      Stream.concat(links(step, AFTER).stream(), step.texts("on").stream())
-          .map(StepOrder::stepOf)
-          .filter(seen::add)
-          .forEach(next::add);
+      links.apply(next.remove()).map(StepOrder::stepOf).filter(seen::add).forEach(next::add);
     }
     return seen;
   }
 
-  /** Makes whatever follows a decision, or one of its outcomes, also wait for an approval of it. */
-  void holdFor(String approval) {
-    String decision = steps.get(approval).text("on");
-    Set<String> earlier = awaitedBy(approval);
-    for (String id : steps.keys()) {
-      List<String> links = new ArrayList<>(links(steps.get(id), AFTER));
-      boolean follows = links.stream().map(StepOrder::stepOf).anyMatch(decision::equals);
-      if (follows
-          && !id.equals(approval)
-          && !earlier.contains(id)
-          && !awaitedBy(id).contains(approval)) {
-        links.add(approval);
-        setLinks(steps.get(id), AFTER, links);
-      }
-    }
+  /** Returns the outcomes that earlier steps must have had for a step to apply, by step id. */
+  Map<String, Set<String>> branchesOf(String id) {
+    return new StepBranches(
+            step -> parse(links(steps.get(step), AFTER)),
+            step -> parse(alternatives(step)),
+            step -> steps.get(step).findText("on"))
+        .of(id);
+  }
+
+  static List<After> parse(List<String> links) {
+    return links.stream()
+        .map(StepOrder::stepOf)
+        .distinct()
+        .map(id -> new After(id, Set.copyOf(outcomesOf(id, links))))
+        .toList();
   }
 
   /** Returns the first step that is written below all of these and itself waits for something. */
@@ -138,20 +169,6 @@ record StepOrder(PolicyNode steps) {
     List<String> ids = steps.keys();
     int last = links.stream().mapToInt(link -> ids.indexOf(stepOf(link))).max().orElse(-1);
     return ids.stream().skip(last + 1L).filter(id -> steps.get(id).has(AFTER)).findFirst();
-  }
-
-  /** Makes a step wait for a new one, in place of the links that the new step has taken over. */
-  void insertBefore(String later, String added) {
-    List<String> takenOver = links(steps.get(added), AFTER);
-    List<String> own = links(steps.get(later), AFTER);
-    List<String> links = new ArrayList<>(own);
-    links.removeIf(
-        link ->
-            takenOver.contains(link)
-                && Set.copyOf(outcomesOf(stepOf(link), own))
-                    .equals(Set.copyOf(outcomesOf(stepOf(link), takenOver))));
-    links.add(added);
-    setLinks(steps.get(later), AFTER, links);
   }
 
   /**
@@ -170,31 +187,5 @@ record StepOrder(PolicyNode steps) {
                       .stream()
                           .anyMatch(outcome -> outcomes.get(outcome).text("closes").equals("yes"));
             });
-  }
-
-  /** Makes the steps that wait for one step wait for its prerequisites, and returns their ids. */
-  List<String> bypass(String removed) {
-    PolicyNode step = steps.get(removed);
-    List<String> inherited = new ArrayList<>(links(step, AFTER));
-    inherited.addAll(step.texts("on"));
-    List<String> alternatives = links(step, AFTER_ONE_OF);
-    List<String> changed = new ArrayList<>();
-    for (String id : steps.keys()) {
-      PolicyNode later = steps.get(id);
-      for (String key : List.of(AFTER, AFTER_ONE_OF)) {
-        List<String> links = new ArrayList<>(links(later, key));
-        if (!id.equals(removed) && links.removeIf(link -> stepOf(link).equals(removed))) {
-          inherited.stream().filter(link -> !stepOf(link).equals(id)).forEach(links::add);
-          if (key.equals(AFTER_ONE_OF)) {
-            links.addAll(alternatives);
-          } else if (!later.has(AFTER_ONE_OF)) {
-            setLinks(later, AFTER_ONE_OF, alternatives);
-          }
-          setLinks(later, key, links);
-          changed.add(id);
-        }
-      }
-    }
-    return changed.stream().distinct().toList();
   }
 }

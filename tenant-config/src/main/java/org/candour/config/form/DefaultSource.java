@@ -37,6 +37,13 @@ public final class DefaultSource {
         .orElseGet(() -> fields(NewSourceDocument.OWN, decisionOf(today)));
   }
 
+  /** Returns whether a form's source is still the suggested local decision, of any date. */
+  public static boolean isUnnamed(PolicyFormSubmission sent) {
+    return sent.text(RuleForm.DOCUMENT).equals(NewSourceDocument.OWN)
+        && sent.text(RuleForm.SECTION).isEmpty()
+        && sent.text(NewSourceDocument.NAME).matches(DECISION + "( of (\\w+ )?\\d+ \\w+ \\d{4})?");
+  }
+
   private static Map<String, List<String>> fields(String document, String name) {
     return Map.of(RuleForm.DOCUMENT, List.of(document), NewSourceDocument.NAME, List.of(name));
   }

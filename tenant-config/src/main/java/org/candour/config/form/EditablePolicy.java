@@ -20,7 +20,9 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
         .map(
             yamlLayout ->
                 new EditablePolicy(
-                    yaml, yamlLayout, new ReferenceOptions(yamlLayout.node(PolicyPath.ROOT))));
+                    yaml,
+                    yamlLayout,
+                    new ReferenceOptions(yamlLayout.node(PolicyPath.ROOT), yaml)));
   }
 
   /** Returns the whole document, which is shared. Copy it before editing it. */

@@ -1,6 +1,7 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,10 +10,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.config.UploadContext;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.pathway.PathwayLayout;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -20,8 +25,9 @@ import org.candour.domain.rule.Sentence;
  * know ids.
  *
  * @param root the whole document
+ * @param yaml its text, which is parsed only to put steps in order
  */
-public record ReferenceOptions(PolicyNode root) {
+public record ReferenceOptions(PolicyNode root, String yaml) {
   private static final String REFERRAL = "referral";
 
   private static final Map<String, String> GROUP_LABELS =
@@ -180,7 +186,7 @@ public record ReferenceOptions(PolicyNode root) {
   private Stream<PolicyFormOption> steps(
       PolicyPath at, PolicyNode part, String before, String group) {
     String prefix = before.isEmpty() ? "" : "Planned date of: ";
-    return steps(at, part).children().stream()
+    return asDrawn(steps(at, part)).stream()
         .filter(step -> !at.endsWith(step.key()))
         .map(
             step ->
@@ -188,10 +194,24 @@ public record ReferenceOptions(PolicyNode root) {
                     before + step.key(), prefix + SectionNames.label(step), group));
   }
 
+  /** Returns the steps of a review type in the order of its diagram. */
+  public List<PolicyNode> asDrawn(PolicyNode steps) {
+    List<String> order =
+        ParsedDraft.of(yaml, UploadContext.unknown()).lenientFramework().stream()
+            .flatMap(framework -> framework.pathways().stream())
+            .filter(review -> PathwayGraph.stepsPath(review).equals(steps.path().text()))
+            .flatMap(review -> PathwayLayout.of(review).steps().stream())
+            .map(Step::id)
+            .toList();
+    return steps.children().stream()
+        .sorted(Comparator.comparingInt(step -> order.indexOf(step.key())))
+        .toList();
+  }
+
   /** Returns the possible prerequisites: each step on its own and with each of its outcomes. */
   public List<PolicyFormOption> stepsWithAnswers(PolicyPath at, PolicyNode part) {
     List<PolicyFormOption> all = new ArrayList<>();
-    for (PolicyNode step : steps(at, part).children()) {
+    for (PolicyNode step : asDrawn(steps(at, part))) {
       if (at.endsWith(step.key())) {
         continue;
       }

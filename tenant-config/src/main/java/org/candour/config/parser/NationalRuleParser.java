@@ -14,6 +14,7 @@ public record NationalRuleParser(YamlNode.Keys root) {
   public static final String RULES = "national rules";
   public static final String PANEL = "national panel";
   public static final String DEPARTURES = "departures";
+  public static final String COVERED = "departures cover";
 
   boolean isNational(String rule, String cites) {
     return texts(RULES).anyMatch(rule::equals)

@@ -12,6 +12,7 @@ import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -60,7 +61,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   public String after() {
     List<After> either = step.guard().either();
     List<String> parts = new ArrayList<>();
-    List<After> links = PathwayGraph.links(step);
+    List<After> links = StepGraph.links(step);
     links.stream()
         .filter(link -> !either.contains(link))
         // Waiting for an outcome of a step implies waiting for the step.
@@ -134,7 +135,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   /** Describes how an outcome ends the review or loops back; empty if the review just continues. */
   public String effect(String outcome) {
     List<String> repeated =
-        PathwayGraph.repeatedAfter(step, outcome).stream().map(this::quoted).toList();
+        StepGraph.repeatedAfter(step, outcome).stream().map(this::quoted).toList();
     if (!repeated.isEmpty()) {
       return "Goes back to " + Sentence.and(repeated);
     }
@@ -143,7 +144,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
 
   private String link(After link) {
     List<String> outcomes =
-        review.step(link.step()).map(PathwayGraph::outcomes).orElse(List.of()).stream()
+        review.step(link.step()).map(StepGraph::outcomes).orElse(List.of()).stream()
             .filter(outcome -> link.outcomes().contains(outcome.id()))
             .map(Option::label)
             .toList();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.rule.Rule;
 
 /**
@@ -41,7 +42,7 @@ public record PlainPolicy(
                     "case",
                     "Duties in every case",
                     "case duties",
-                    type.steps().stream()
+                    PathwayLayout.of(type).steps().stream()
                         .map(step -> new StepChapterBuilder(displayNames, type, step).chapter())
                         .toList()))
         .ifPresent(chapters::add);

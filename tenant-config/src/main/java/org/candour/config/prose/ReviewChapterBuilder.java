@@ -3,6 +3,7 @@ package org.candour.config.prose;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.form.Field;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReviewType;
@@ -22,7 +23,8 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
       below.add(tests());
     }
     below.add(referral());
-    type.steps()
+    PathwayLayout.of(type)
+        .steps()
         .forEach(step -> below.add(new StepChapterBuilder(displayNames, type, step).chapter()));
     type.report()
         .ifPresent(

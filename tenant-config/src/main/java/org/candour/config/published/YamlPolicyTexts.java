@@ -196,6 +196,9 @@ public class YamlPolicyTexts implements PolicyTextService {
                     : comparison.departuresWithoutObstacles())
         .flatMap(List::stream)
         .filter(departure -> departure.reason().isEmpty())
+        .filter(
+            departure ->
+                strictness.includes(Strictness.FULL) || departure.earlierReason().isEmpty())
         .map(Departure::refusal)
         .toList();
   }

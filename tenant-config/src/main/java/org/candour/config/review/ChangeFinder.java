@@ -68,7 +68,8 @@ final class ChangeFinder {
           "changes",
           "examples",
           "rules",
-          NationalRuleParser.DEPARTURES);
+          NationalRuleParser.DEPARTURES,
+          NationalRuleParser.COVERED);
 
   private static final String REWORDED = "wording of the rule: ";
 

@@ -13,7 +13,9 @@ import org.candour.domain.rule.Reason;
  * @param at the document path of the first section affected
  * @param settings the document paths of the settings that were weakened
  * @param changes what was done to it, one line each
- * @param reason the author's reason; empty if none has been given in this draft
+ * @param reason the author's reason; empty if none in this draft covers all the changes
+ * @param earlierReason the reason that was given before the rule was weakened further
+ * @param fingerprints identify the changes, and differ whenever their settings do
  * @param ownerOnly whether it only passes to a different person or group
  */
 public record Departure(
@@ -23,10 +25,13 @@ public record Departure(
     Set<String> settings,
     List<String> changes,
     Optional<String> reason,
+    Optional<String> earlierReason,
+    Set<String> fingerprints,
     boolean ownerOnly) {
   public Departure {
     changes = List.copyOf(changes);
     settings = Set.copyOf(settings);
+    fingerprints = Set.copyOf(fingerprints);
   }
 
   /** Returns the refusal for sending the draft with no reason. */

@@ -16,7 +16,6 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.OptionRestriction;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
@@ -49,6 +48,7 @@ final class NationalRules {
   private final Map<String, Set<String>> changes = new LinkedHashMap<>();
   private final Map<String, String> places = new HashMap<>();
   private final Map<String, Set<String>> settings = new HashMap<>();
+  private final Map<String, Set<String>> values = new HashMap<>();
   private final Set<String> weakened = new HashSet<>();
 
   NationalRules(
@@ -93,26 +93,51 @@ final class NationalRules {
         .forEach(review -> review.steps().forEach(step -> compareStep(review, step)));
     for (Obstacle obstacle : obstacles) {
       add(obstacle.rule(), obstacle.step(), obstacle.step().child("after"), obstacle.description());
+      PolicyPath condition = obstacle.step().child("when");
+      if (after.has(condition)) {
+        noteValue(obstacle.rule(), condition, after.at(condition));
+      }
     }
-    PolicyNode old = before.at(NationalRuleParser.DEPARTURES);
-    PolicyNode reasons = after.at(NationalRuleParser.DEPARTURES);
+    DepartureReasons reasons = new DepartureReasons(after);
     return changes.entrySet().stream()
         .map(
             change -> {
               String rule = change.getKey();
+              Set<String> fingerprints = fingerprints(rule, change.getValue());
+              Optional<String> given = reasons.given(rule, before);
               return new Departure(
                   rule,
                   Objects.requireNonNull(oldFramework.rules().get(rule)).text(),
                   places.getOrDefault(rule, ""),
                   settings.getOrDefault(rule, Set.of()),
                   List.copyOf(change.getValue()),
-                  reasons
-                      .findText(rule)
-                      .filter(reason -> !old.get(rule).is(reason))
-                      .filter(reason -> !reason.isBlank()),
+                  given.filter(reason -> reasons.covers(rule, reason, fingerprints)),
+                  given.filter(reason -> !reasons.covers(rule, reason, fingerprints)),
+                  fingerprints,
                   !weakened.contains(rule));
             })
         .toList();
+  }
+
+  /**
+   * A line such as "applies in fewer cases" stays the same as its setting changes, so both count.
+   */
+  private Set<String> fingerprints(String rule, Set<String> lines) {
+    return Stream.concat(lines.stream(), values.getOrDefault(rule, Set.of()).stream())
+        .map(DepartureReasons::fingerprint)
+        .collect(Collectors.toSet());
+  }
+
+  private void noteValue(String rule, PolicyPath path, PolicyNode value) {
+    values
+        .computeIfAbsent(rule, id -> new HashSet<>())
+        .add(path + ": " + (value.exists() ? terms(value) : ""));
+  }
+
+  private static PolicyNode terms(PolicyNode node) {
+    return withoutWording(node)
+        .map(NationalRules::terms)
+        .remove("rule", "says", "cites", "assumed");
   }
 
   private void compareSection(PolicyPath at, String rule, List<PolicyPath> removed) {
@@ -316,7 +341,14 @@ final class NationalRules {
     for (TimeLimit limit : step.limits()) {
       if (national.contains(limit.rule().id().value())) {
         LimitComparison.weakening(limit, merged.orElse(now.get()))
-            .ifPresent(how -> add(limit.rule().id().value(), at, at.child("limits"), how));
+            .ifPresent(
+                how -> {
+                  add(limit.rule().id().value(), at, at.child("limits"), how);
+                  noteValue(
+                      limit.rule().id().value(),
+                      at,
+                      after.at(at).only(KeyGroup.STEP_LIMITS.keys()));
+                });
       }
     }
     if (step instanceof Step.Decision old && now.get() instanceof Step.Decision decision) {
@@ -401,6 +433,7 @@ final class NationalRules {
   }
 
   private void report(String rule, PolicyPath path, String how) {
+    noteValue(rule, path, after.at(path));
     weakened.add(rule);
     changes(rule, path, path)
         .add(

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Rule;
@@ -82,7 +82,7 @@ record ObstacleFinder(
           step.id().equals(target.id()) ? "" : "depends on " + quoted(step.id()) + ", which ";
       Stream.concat(prerequisites(target, step), conditions(old, step).stream())
           .forEach(how -> found.add(through + how));
-      PathwayGraph.links(step).stream()
+      StepGraph.links(step).stream()
           .map(After::step)
           .filter(id -> before.precedes(id, target.id()) && seen.add(id))
           .flatMap(id -> after.step(id).stream())
@@ -104,7 +104,7 @@ record ObstacleFinder(
   /** Returns what a step waits for. Any one step in an inner list satisfies that list. */
   private static List<List<String>> needs(Step step) {
     return Stream.concat(
-            PathwayGraph.neededLinks(step).map(link -> List.of(link.step())),
+            StepGraph.neededLinks(step).map(link -> List.of(link.step())),
             Stream.of(step.guard().either().stream().map(After::step).toList()))
         .filter(any -> !any.isEmpty())
         .distinct()

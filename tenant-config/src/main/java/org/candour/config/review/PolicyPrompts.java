@@ -10,14 +10,13 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.SharedRule;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.parser.NationalRuleParser;
-import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.review.DraftQuestion.Choice;
 import org.candour.config.review.DraftQuestion.Kind;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Rule;
 
 /** Builds the questions about a draft's rules and steps. */
@@ -64,15 +63,21 @@ final class PolicyPrompts {
                 .toList(),
             comparison.text().layout().has(departure.at()) ? departure.at() : "",
             List.of(),
-            "Why is this change needed? The approver will see your reason first.",
+            departure
+                .earlierReason()
+                .map(
+                    earlier ->
+                        "This has changed since the reason “"
+                            + earlier
+                            + "” was given. Why is the further change needed?")
+                .orElse("Why is this change needed? The approver will see your reason first."),
             "",
             true),
-        (text, answer) -> {
-          PolicyNode reasons =
-              EditablePolicy.of(text).orElseThrow().at(NationalRuleParser.DEPARTURES).orEmpty();
-          reasons.put(departure.rule(), answer.text());
-          return answer.text().isEmpty() ? text : YamlEdits.set(text, reasons.path(), reasons);
-        });
+        (text, answer) ->
+            answer.text().isEmpty()
+                ? text
+                : new DepartureReasons(EditablePolicy.of(text).orElseThrow())
+                    .with(departure, answer.text()));
   }
 
   private static Stream<Prompt> dropped(DraftComparison comparison) {
@@ -94,8 +99,7 @@ final class PolicyPrompts {
     PolicyPath at = obstacle.step();
     return at.stepIn(comparison.framework())
         .filter(step -> step instanceof Step.Obligation duty && !duty.recipients().isEmpty())
-        .filter(
-            step -> PathwayGraph.links(step).stream().allMatch(link -> link.outcomes().isEmpty()))
+        .filter(step -> StepGraph.links(step).stream().allMatch(link -> link.outcomes().isEmpty()))
         .map(
             step ->
                 new Prompt(

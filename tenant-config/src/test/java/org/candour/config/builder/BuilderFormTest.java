@@ -4,25 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.config.builder.Author.STEPS;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.config.Sample;
 import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.example.PlayedReview;
+import org.candour.config.form.DefaultSource;
 import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleForm;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.pathway.PathwayLayout;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.review.DraftComparison;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.engine.underway.UnderWayOutline;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +102,7 @@ class BuilderFormTest {
         "deadline: answer; answer: new question; By the date given for “Date agreed”",
         "deadline: numbered; numbered: day 7; 7 working days after the request",
         "deadline: ahead; ahead-of: decision; 2 working days before the planned date of “Record the decision”",
-        "deadline: case; case: As agreed; Set for each case",
+        "deadline: case; extended-by: business-manager; Set for each case",
         "deadline: none; within: 5; Not set"
       })
   void every_type_of_deadline_can_replace_another(String type, String field, String summary) {
@@ -161,6 +172,107 @@ class BuilderFormTest {
     assertThat(drawn.indexOf("approve") < drawn.indexOf("tell-the-referrer")).isEqualTo(gate);
     assertThat(author.value(STEPS + ".tell-the-referrer.after")).startsWith("[{triage=[stop]}");
     assertThat(UnreachableSteps.in(review)).isEmpty();
+  }
+
+  @Test
+  void a_step_with_alternatives_waits_for_an_approval_only_on_the_way_that_has_it() {
+    addTriage();
+    author.save(
+        STEPS,
+        "name: Screen",
+        "kind: decision",
+        MANAGER,
+        "after: triage=proceed",
+        "new-option.1.name: Keep",
+        "new-option.2.name: Drop");
+    author
+        .without(STEPS + ".tell-the-referrer.after")
+        .with(
+            STEPS + ".tell-the-referrer.after one of",
+            List.of(Map.of("triage", "stop"), Map.of("screen", "drop")));
+
+    author.save(STEPS, "name: Approve", "kind: endorsement", MANAGER, "on: screen");
+
+    Map<String, Step> steps = author.review().byId();
+    PlayedReview stopped =
+        new RandomCases(new Random(1), author.framework(), author.review())
+            .refer(List.of(), Optional.empty());
+    PlayedReview dropped = stopped.copy();
+    stopped.take(steps.get("triage"), "stop");
+    assertThat(stopped.accepts(steps.get("tell-the-referrer"), "")).isTrue();
+    dropped.take(steps.get("triage"), "proceed");
+    dropped.take(steps.get("screen"), "drop");
+    assertThat(dropped.accepts(steps.get("tell-the-referrer"), "")).isFalse();
+    dropped.take(steps.get("approve"), "approved");
+    assertThat(dropped.accepts(steps.get("tell-the-referrer"), "")).isTrue();
+    assertThat(
+            RandomEditor.positions(PathwayLayout.of(author.review()).main())
+                .map(plus -> PathwayGraph.linkCodes(plus.after())))
+        .as("a step that is added under an outcome later")
+        .contains(List.of("screen=keep", "approve"))
+        .doesNotContain(List.of("screen=keep"));
+  }
+
+  @Test
+  void every_list_has_the_order_of_the_diagram() {
+    author
+        .with(
+            STEPS + ".log", Map.of("duty", "Log it", "who", "business-manager", "rule", "NA-C-10"))
+        .with(STEPS + ".panel-notified.after", "log");
+    List<String> drawn = PathwayLayout.of(author.review()).steps().stream().map(Step::id).toList();
+
+    assertThat(drawn).containsSubsequence("log", "panel-notified");
+    assertThat(StepOrder.asDrawn(author.policy(), PolicyPath.of(STEPS)).steps().keys())
+        .isEqualTo(drawn);
+    assertThat(
+            author
+                .policy()
+                .lexicon()
+                .options(List.of("steps"), PolicyPath.of(STEPS), PolicyNode.MISSING))
+        .extracting(PolicyFormOption::value)
+        .isEqualTo(drawn);
+    assertThat(new UnderWayOutline(author.framework(), author.review()).steps())
+        .extracting(listed -> listed.step().id())
+        .containsSubsequence("log", "panel-notified");
+  }
+
+  @Test
+  void a_deadline_that_could_never_be_missed_is_refused() {
+    addTriage();
+    author.save(STEPS, "name: Carry on", MANAGER, "after: triage=proceed");
+
+    assertThat(
+            author.errors(
+                STEPS + ".carry-on",
+                "deadline: within",
+                "within: 5",
+                "within-of: tell-the-referrer"))
+        .singleElement()
+        .asString()
+        .contains("no outcome of “Triage” leads to both");
+    assertThat(author.errors(STEPS + ".carry-on", "deadline: case"))
+        .containsExactly("extended-by: Select who sets the date for each case");
+  }
+
+  @Test
+  void a_changed_setting_cites_a_source_only_if_one_is_named() {
+    String panel = "bodies.safeguarding-partners";
+    String base = author.policy().yaml();
+    author.save(panel, "quorum: partners", NewSourceDocument.NAME + ": Old terms");
+    author.save(
+        panel,
+        "quorum: majority",
+        NewSourceDocument.NAME + ": " + DefaultSource.decisionOf(LocalDate.of(2026, 6, 1)));
+    assertThat(author.value(panel + ".quorum.cites")).isEqualTo("Old terms");
+
+    author.save(panel, "quorum: partners", NewSourceDocument.NAME + ": New terms");
+    author.save(STEPS + ".panel-notified", "within: 2", NewSourceDocument.NAME + ": New terms");
+
+    assertThat(author.value(panel + ".quorum.cites")).isEqualTo("New terms");
+    assertThat(author.value(STEPS + ".panel-notified.limits[0].cites")).isEqualTo("New terms");
+    assertThat(DraftComparison.of(base, author.policy().yaml()).orElseThrow().departures())
+        .as("a stricter limit weakens nothing")
+        .isEmpty();
   }
 
   @Test

@@ -81,8 +81,6 @@ class RuleCoverageTest {
         () -> bent.detectedPercent() + " % of " + bent.tried() + " noticed: " + bent.unnoticed());
   }
 
-  
-
   /** Two rows of Dudley's versions 4 and 5 expect what only an early API client may do. */
   private static boolean expectsAnEarlySurvey(ExampleResult result) {
     return result

@@ -9,9 +9,10 @@ import org.candour.config.UploadContext;
 import org.candour.config.builder.Author;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.pathway.PathwayLayout.Fork;
-import org.candour.config.pathway.PathwayLayout.Tier;
 import org.candour.domain.form.Option;
+import org.candour.domain.pathway.PathwayLayout;
+import org.candour.domain.pathway.PathwayLayout.Fork;
+import org.candour.domain.pathway.PathwayLayout.Tier;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,8 @@ class PathwayLayoutTest {
       assertThat(PathwayLayout.of(review).steps())
           .extracting(Step::id)
           .containsExactlyInAnyOrderElementsOf(review.byId().keySet());
+      assertThat(review.steps().stream().flatMap(step -> new IdleSettings(review, step).findings()))
+          .isEmpty();
     }
   }
 

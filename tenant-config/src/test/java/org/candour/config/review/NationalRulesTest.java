@@ -145,6 +145,50 @@ class NationalRulesTest {
   }
 
   @Test
+  void aReasonIsAskedForAgainWhenTheWeakeningGrows() {
+    String first = explain(put(BASE, NOTICE + ".when", Map.of("fact", "died")), "Only deaths.");
+    String longer = put(first, LIMIT + ".within", "9 working days");
+    String waiting = put(first, NOTICE + ".after", "log");
+    waiting =
+        put(
+            waiting,
+            NOTICE.replaceFirst("[^.]+$", "log"),
+            Map.of("duty", "Log it", "who", "business-manager", "rule", "NA-C-10"));
+
+    assertThat(unexplained(put(first, NOTICE + ".duty", "Panel told"), Strictness.FULL)).isZero();
+    assertThat(unexplained(put(first, NOTICE + ".when.is", "no"), Strictness.FULL)).isOne();
+    assertThat(
+            unexplained(
+                put(explain(longer, "Slower."), LIMIT + ".within", "10 working days"),
+                Strictness.FULL))
+        .isOne();
+    assertThat(unexplained(waiting, Strictness.FULL)).isOne();
+    assertThat(unexplained(waiting, Strictness.STRICT)).as("a released API version").isZero();
+    assertThat(unexplained(remove(waiting, "departures cover"), Strictness.FULL))
+        .as("a stored draft")
+        .isZero();
+    assertThat(unexplained(waiting.replace("Only deaths.", "Both."), Strictness.FULL))
+        .as("rewritten in the text")
+        .isZero();
+    assertThat(departures(explain(waiting, "We log it first.")))
+        .extracting(Departure::reason)
+        .containsExactly(Optional.of("Only deaths. We log it first."));
+  }
+
+  private static int unexplained(String draft, Strictness strictness) {
+    return new YamlPolicyTexts().unexplainedDepartures(BASE, draft, strictness).size();
+  }
+
+  private static String explain(String draft, String reason) {
+    DraftQuestions questions = DraftQuestions.about(compare(BASE, draft));
+    return questions
+        .apply(
+            new PolicyText(draft, ""),
+            Map.of(questions.all().get(0).id(), new DraftQuestion.Answer("", reason)))
+        .text();
+  }
+
+  @Test
   void aVersionWithNoMarksIsProtectedByItsFixedLimits() {
     String old =
         new String(BundledFrameworks.text(new PartnershipId("kent"), 3), StandardCharsets.UTF_8);

@@ -49,7 +49,7 @@ public record AgencyRequestCard(
   public static List<ReturnLocator> outstanding(CaseView view) {
     List<ReturnLocator> owed = new ArrayList<>();
     for (ReviewStatus review : view.assessment().reviews()) {
-      for (StepStatus step : review.steps()) {
+      for (StepStatus step : review.stepsAsDrawn()) {
         if (step.state() == StepStatus.State.OPEN && review.type().asksForReturn(step.step())) {
           step.due().stream()
               .filter(StepDeadline::isOpen)

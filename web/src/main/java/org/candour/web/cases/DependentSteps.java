@@ -88,7 +88,7 @@ public record DependentSteps(CaseView view) {
       }
     }
     reached.remove(first);
-    return review.steps().stream().filter(status -> reached.contains(status.step().id()));
+    return review.stepsAsDrawn().stream().filter(status -> reached.contains(status.step().id()));
   }
 
   private static Stream<String> prerequisites(Step step) {

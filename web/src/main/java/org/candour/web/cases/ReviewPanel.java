@@ -79,7 +79,7 @@ public record ReviewPanel(
         view.reads(review.review()),
         steps(review, view),
         finished(review, now),
-        review.steps().stream()
+        review.stepsAsDrawn().stream()
             .filter(StepStatus::overtaken)
             .map(s -> s.step().taskName())
             .toList(),
@@ -138,7 +138,7 @@ public record ReviewPanel(
         ReviewProgress.of(review, view.assessment().about()).currentStage();
     List<StepRow> current = new ArrayList<>();
     List<StepRow> later = new ArrayList<>();
-    for (StepStatus status : review.steps()) {
+    for (StepStatus status : review.stepsAsDrawn()) {
       if (status.state() == StepStatus.State.NOT_ASKED
           || status.step().sameAs().isPresent()
           || (status.step().doneWith().isPresent() && status.due().isEmpty())
@@ -173,7 +173,7 @@ public record ReviewPanel(
   }
 
   private static List<Finished> finished(ReviewStatus review, Instant now) {
-    return review.steps().stream()
+    return review.stepsAsDrawn().stream()
         .filter(s -> s.state() == StepStatus.State.MET)
         .map(
             s ->

@@ -62,7 +62,7 @@ public record ContactsView(
     for (ReviewStatus review : view.assessment().all()) {
       ReviewJournalIndex entries =
           index.review(review.review()).orElseThrow().reopened(review.type());
-      for (StepStatus step : review.steps()) {
+      for (StepStatus step : review.stepsAsDrawn()) {
         step.step()
             .items()
             .people()

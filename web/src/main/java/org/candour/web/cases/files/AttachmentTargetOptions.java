@@ -96,7 +96,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
             action ->
                 targets.add(
                     option(review.review() + "/" + action.action(), describe(action.action()))));
-    review.steps().stream()
+    review.stepsAsDrawn().stream()
         .filter(step -> BEGUN.contains(step.state()))
         .forEach(step -> targets.addAll(of(step, review, caseView)));
     return targets;

@@ -14,6 +14,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -140,12 +141,12 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
             "Form",
             step.askedQuestions().isEmpty() ? "No questions" : summary.form(),
             draft.builderUrl(path + ".asks")));
-    if (!PathwayGraph.outcomes(step).isEmpty()) {
+    if (!StepGraph.outcomes(step).isEmpty()) {
       String outcomesKey = step instanceof Step.Endorsement ? ".outcomes" : ".answers";
       rows.add(
           new SummaryRow(
               "Outcomes",
-              String.join("; ", PathwayGraph.outcomes(step).stream().map(Option::label).toList()),
+              String.join("; ", StepGraph.outcomes(step).stream().map(Option::label).toList()),
               step instanceof Step.Decision ? "#group-options" : form(path + outcomesKey)));
     }
     rows.add(

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepSummary;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.policy.diagram.Diagram.Card;
 import org.candour.web.policy.diagram.Diagram.Fact;
@@ -129,7 +131,16 @@ record CardFactory(
         tags,
         facts,
         notes(summary, forked),
-        finding.map(found -> Sentence.capitalise(found.why()) + ".").orElse(""));
+        finding
+            .map(found -> Sentence.capitalise(found.why()))
+            .or(
+                () ->
+                    new IdleSettings(review, step)
+                        .findings()
+                        .findFirst()
+                        .map(IdleSettings.Finding::message))
+            .map(warning -> warning + ".")
+            .orElse(""));
   }
 
   private static String markChange(boolean added, boolean differs, List<Tag> tags) {
@@ -176,7 +187,7 @@ record CardFactory(
     if (summary.step().guard().onlyWhen().isPresent()) {
       notes.add("Applies to some cases only");
     }
-    for (Option outcome : PathwayGraph.outcomes(summary.step())) {
+    for (Option outcome : StepGraph.outcomes(summary.step())) {
       String effect = summary.effect(outcome.id());
       if (!forked && !effect.isEmpty()) {
         notes.add("“" + outcome.label() + "” " + Sentence.uncapitalise(effect));

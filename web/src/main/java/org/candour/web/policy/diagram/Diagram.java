@@ -41,7 +41,7 @@ public record Diagram(LaneView lane, List<Card> whenNeeded, List<String> removed
    * A step or the referral.
    *
    * @param style the CSS modifier; may be empty
-   * @param warning why it cannot be reached; may be empty
+   * @param warning why it cannot be reached, or a setting has no effect; may be empty
    */
   public record Card(
       String id,

@@ -9,20 +9,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.pathway.PathwayGraph;
-import org.candour.config.pathway.PathwayLayout;
-import org.candour.config.pathway.PathwayLayout.Branch;
-import org.candour.config.pathway.PathwayLayout.Fork;
-import org.candour.config.pathway.PathwayLayout.Lane;
-import org.candour.config.pathway.PathwayLayout.Position;
-import org.candour.config.pathway.PathwayLayout.Row;
-import org.candour.config.pathway.PathwayLayout.Tier;
 import org.candour.config.pathway.StepSummary;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PathwayLayout;
+import org.candour.domain.pathway.PathwayLayout.Branch;
+import org.candour.domain.pathway.PathwayLayout.Fork;
+import org.candour.domain.pathway.PathwayLayout.Lane;
+import org.candour.domain.pathway.PathwayLayout.Position;
+import org.candour.domain.pathway.PathwayLayout.Row;
+import org.candour.domain.pathway.PathwayLayout.Tier;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 import org.candour.web.policy.diagram.Diagram.BranchView;
@@ -71,7 +70,7 @@ public final class DiagramFactory {
 
   public Diagram diagram() {
     PathwayLayout layout = PathwayLayout.of(review);
-    LaneView steps = lane(layout.main(), "the referral", false);
+    LaneView steps = lane(layout.main(), "the referral");
     List<RowView> rows = new ArrayList<>(steps.rows());
     rows.add(0, new RowView(NO_LINK, List.of(cards.referral()), "", List.of(), false));
     return new Diagram(
@@ -80,13 +79,7 @@ public final class DiagramFactory {
         cards.removedSteps());
   }
 
-  /**
-   * Draws a lane.
-   *
-   * @param apart whether other steps are drawn between it and its decision. Its first steps then
-   *     say what they wait for, because it need not be those
-   */
-  private LaneView lane(Lane lane, String start, boolean apart) {
+  private LaneView lane(Lane lane, String start) {
     Set<String> forked =
         lane.rows().stream()
             .flatMap(row -> row instanceof Fork fork ? Stream.of(fork.step().id()) : Stream.empty())
@@ -94,10 +87,8 @@ public final class DiagramFactory {
     List<RowView> rows = new ArrayList<>();
     String above = start;
     List<Step> directlyAbove = List.of();
-    boolean belowBranches = apart;
     for (Row row : lane.rows()) {
       if (row instanceof Tier tier) {
-        boolean unclear = belowBranches;
         rows.add(
             new RowView(
                 insert(tier.above(), above),
@@ -106,7 +97,7 @@ public final class DiagramFactory {
                         step ->
                             cards.step(
                                 step,
-                                unclear || !isImplied(step, tier),
+                                tier.stated().contains(step.id()),
                                 forked.contains(step.id())))
                     .toList(),
                 "",
@@ -114,30 +105,13 @@ public final class DiagramFactory {
                 false));
         above = Sentence.and(tier.steps().stream().map(this::quoted).toList());
         directlyAbove = tier.steps();
-        belowBranches = false;
       } else {
         Fork fork = (Fork) row;
         rows.add(fork(fork, directlyAbove.equals(List.of(fork.step()))));
         directlyAbove = List.of();
-        belowBranches |=
-            fork.branches().stream().anyMatch(branch -> !branch.lane().rows().isEmpty());
       }
     }
     return new LaneView(rows, insert(lane.end(), above));
-  }
-
-  /** Returns whether a step waits for what is drawn above it, and for nothing later than that. */
-  private boolean isImplied(Step step, Tier tier) {
-    List<After> links = PathwayGraph.links(step);
-    return step.guard().either().size() < 2
-        && links.containsAll(tier.implied())
-        && links.stream()
-            .filter(link -> !tier.implied().contains(link))
-            .allMatch(
-                link ->
-                    link.outcomes().isEmpty()
-                        && tier.implied().stream()
-                            .anyMatch(above -> review.precedes(link.step(), above.step())));
   }
 
   private RowView fork(Fork fork, boolean directlyBelow) {
@@ -150,13 +124,11 @@ public final class DiagramFactory {
         NO_LINK,
         List.of(),
         directlyBelow ? "" : "Depending on " + quoted(fork.step()),
-        fork.branches().stream()
-            .map(branch -> branch(fork.step(), branch, !directlyBelow))
-            .toList(),
+        fork.branches().stream().map(branch -> branch(fork.step(), branch)).toList(),
         columns);
   }
 
-  private BranchView branch(Step gate, Branch branch, boolean apart) {
+  private BranchView branch(Step gate, Branch branch) {
     StepSummary summary = new StepSummary(framework, review, gate);
     List<String> effects = new ArrayList<>();
     for (Option outcome : branch.outcomes()) {
@@ -169,16 +141,17 @@ public final class DiagramFactory {
       }
     }
     String label = Sentence.or(branch.outcomes().stream().map(Option::label).toList());
+    LaneView lane = lane(branch.lane(), "the outcome “" + label + "”");
     return new BranchView(
         label,
         String.join(". ", effects),
         branch.outcomes().stream()
-            .flatMap(outcome -> PathwayGraph.repeatedAfter(gate, outcome.id()).stream())
+            .flatMap(outcome -> StepGraph.repeatedAfter(gate, outcome.id()).stream())
             .filter(id -> review.step(id).isPresent())
             .map(CardFactory::htmlId)
             .findFirst()
             .orElse(""),
-        lane(branch.lane(), "the outcome “" + label + "”", apart));
+        branch.goesBack() ? new LaneView(lane.rows(), NO_LINK) : lane);
   }
 
   private Link insert(Position position, String above) {

@@ -1,11 +1,10 @@
-package org.candour.config.pathway;
+package org.candour.domain.pathway;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Option;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard.After;
 
 /**
@@ -44,15 +43,22 @@ public record PathwayLayout(Lane main, List<Step> whenNeeded) {
    * Steps that can run in parallel.
    *
    * @param above the position just above them
-   * @param implied what the drawing suggests that they wait for; a step may differ from it
+   * @param implied what the drawing suggests that they wait for
+   * @param stated the ids of those for which that is untrue or unclear, which say what they wait
+   *     for
    */
-  public record Tier(Position above, List<Step> steps, List<After> implied) implements Row {}
+  public record Tier(Position above, List<Step> steps, List<After> implied, Set<String> stated)
+      implements Row {}
 
   /** The branches that follow the outcomes of one step. */
   public record Fork(Step step, List<Branch> branches) implements Row {}
 
-  /** The steps that apply only after one of these outcomes. There may be none. */
-  public record Branch(List<Option> outcomes, Lane lane) {}
+  /**
+   * The steps that apply only after one of these outcomes. There may be none.
+   *
+   * @param goesBack whether the outcomes repeat their own step, so that no step can be added here
+   */
+  public record Branch(List<Option> outcomes, Lane lane, boolean goesBack) {}
 
   /**
    * A place where a step can be inserted.
@@ -63,15 +69,23 @@ public record PathwayLayout(Lane main, List<Step> whenNeeded) {
   public record Position(List<After> after, List<String> before) {}
 
   public static PathwayLayout of(ReviewType review) {
+    return review.derivedFromSteps(PathwayLayout.class, () -> arrange(review));
+  }
+
+  private static PathwayLayout arrange(ReviewType review) {
     List<Step> whenNeeded =
         review.steps().stream().filter(step -> isOccasional(review, step)).toList();
     List<Step> sequence =
         review.steps().stream().filter(step -> !isOccasional(review, step)).toList();
     return new PathwayLayout(
-        new LaneBuilder(review, new PathwayGraph(review), sequence, 0).lane(List.of()), whenNeeded);
+        LaneBuilder.build(review, StepBranches.in(review), sequence, 0, List.of(), false),
+        whenNeeded);
   }
 
-  /** Returns every step in reading order. */
+  /**
+   * Returns every step in reading order, which is the order of every list that people see. No step
+   * comes before one that it waits for.
+   */
   public List<Step> steps() {
     return Stream.concat(main.steps(), whenNeeded.stream()).toList();
   }
@@ -81,6 +95,6 @@ public record PathwayLayout(Lane main, List<Step> whenNeeded) {
         step.items().forEach().filter(list -> !list.isPeople()).isPresent()
             || step.items().anyNumberOfTimes()
             || step.guard().onlyWhen().stream().flatMap(Criterion::figures).findAny().isPresent();
-    return triggered && PathwayGraph.links(step).isEmpty() && review.from(step.id()).size() == 1;
+    return triggered && StepGraph.links(step).isEmpty() && review.from(step.id()).size() == 1;
   }
 }

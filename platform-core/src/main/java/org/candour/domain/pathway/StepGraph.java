@@ -1,0 +1,84 @@
+package org.candour.domain.pathway;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.StepGuard.After;
+
+/** The dependencies between the steps of a review type. */
+public final class StepGraph {
+  private StepGraph() {}
+
+  /** Returns a step's options, outcomes or answers. */
+  public static List<Option> outcomes(Step step) {
+    if (step instanceof Step.Obligation duty) {
+      return duty.answers();
+    }
+    List<DecisionOption> options =
+        step instanceof Step.Decision decision
+            ? decision.options()
+            : ((Step.Endorsement) step).options();
+    return options.stream().map(option -> new Option(option.id(), option.label())).toList();
+  }
+
+  /** Returns the ids of the steps that are repeated after an outcome. */
+  public static List<String> repeatedAfter(Step step, String outcome) {
+    Stream<String> sentBack =
+        step instanceof Step.Endorsement endorsement
+            ? endorsement.outcome(outcome).stream()
+                .filter(found -> found.effect() == EndorsementOutcome.Effect.RETURNS)
+                .map(found -> endorsement.of())
+            : Stream.empty();
+    return Stream.concat(sentBack, step.effect(outcome).reopens().stream().sorted())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns everything that a step waits for, including the decision that it responds to. */
+  public static List<After> links(Step step) {
+    return Stream.concat(neededLinks(step), step.guard().either().stream()).distinct().toList();
+  }
+
+  /** Returns the links that must all be satisfied, without the alternatives. */
+  public static Stream<After> neededLinks(Step step) {
+    Stream<After> own =
+        Stream.concat(step.guard().after().stream(), step.guard().answered().stream());
+    return step instanceof Step.Endorsement endorsement
+        ? Stream.concat(Stream.of(new After(endorsement.of(), Set.of())), own)
+        : own;
+  }
+
+  /** Returns the length of the longest chain of these steps that leads to each of them. */
+  static Map<String, Integer> depths(List<Step> steps) {
+    Map<String, Step> byId = new HashMap<>();
+    steps.forEach(step -> byId.put(step.id(), step));
+    Map<String, Integer> depths = new HashMap<>();
+    steps.forEach(step -> depth(step, byId, depths));
+    return depths;
+  }
+
+  private static int depth(Step step, Map<String, Step> steps, Map<String, Integer> depths) {
+    Integer known = depths.putIfAbsent(step.id(), 0); // The provisional value ends a cycle.
+    if (known != null) {
+      return known;
+    }
+    int depth = 0;
+    for (After link : links(step)) {
+      Step earlier = steps.get(link.step());
+      if (earlier != null) {
+        depth = Math.max(depth, depth(earlier, steps, depths) + 1);
+      }
+    }
+    depths.put(step.id(), depth);
+    return depth;
+  }
+
+  /** Returns whether an outcome makes its own step start again, so that nothing can follow it. */
+  public static boolean undoesItself(ReviewType review, Step step, String outcome) {
+    return repeatedAfter(step, outcome).stream()
+        .anyMatch(id -> review.from(id).contains(step.id()));
+  }
+}

@@ -1,0 +1,176 @@
+package org.candour.config.pathway;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.lint.UnreachableSteps;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepBranches;
+import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.pathway.TimeLimit;
+
+/**
+ * Finds the prerequisites and deadlines of a step that are valid but can have no effect. The step's
+ * form refuses to add one, and its card points out any that a policy already has.
+ */
+public record IdleSettings(ReviewType review, Step step) {
+  /**
+   * One such setting.
+   *
+   * @param deadline whether it is a deadline rather than a prerequisite
+   */
+  public record Finding(String step, boolean deadline, String message) {
+    /** Returns whether both are about the same setting, however its steps are now named. */
+    public boolean isLike(Finding other) {
+      return step.equals(other.step) && deadline == other.deadline;
+    }
+  }
+
+  public Stream<Finding> findings() {
+    return Stream.concat(
+        ofOrder().stream().map(why -> new Finding(step.id(), false, quoted(step) + why)),
+        step.limits().stream()
+            .filter(limit -> limit.shape().hasDeadline() || limit.extension().isPresent())
+            .flatMap(limit -> ofDeadline(limit).stream())
+            .map(
+                why ->
+                    new Finding(
+                        step.id(),
+                        true,
+                        "The deadline for "
+                            + quoted(step)
+                            + " can never be missed, because "
+                            + why)));
+  }
+
+  private Optional<String> ofOrder() {
+    if (step instanceof Step.Obligation duty
+        && duty.byReferral()
+        && !StepGraph.links(step).isEmpty()) {
+      return Optional.of(" is completed by the referral, so it cannot wait for another step");
+    }
+    if (StepBranches.in(review).of(step.id()).containsValue(Set.of())) {
+      return Optional.of(" cannot follow different outcomes of one step");
+    }
+    return step.guard().after().stream()
+        .filter(link -> !link.outcomes().isEmpty())
+        .flatMap(
+            link ->
+                review.step(link.step()).stream()
+                    .filter(
+                        gate ->
+                            link.outcomes().stream()
+                                .allMatch(
+                                    outcome -> StepGraph.undoesItself(review, gate, outcome))))
+        .findFirst()
+        .map(gate -> " cannot follow an outcome that makes " + quoted(gate) + " start again");
+  }
+
+  private Optional<String> ofDeadline(TimeLimit limit) {
+    if (step.items().isFor(StepItems.ForEach.COMPLETED_ACTION)
+        || step.items().isFor(StepItems.ForEach.PROMISE)
+        || step.items().isFor(StepItems.ForEach.URGENT_CONCERN)) {
+      return Optional.of("each item on its list has a date of its own");
+    }
+    return unlessAnyWorks(limit.shape().anchors().stream().map(this::ofAnchor));
+  }
+
+  private Optional<String> ofAnchor(DeadlineAnchor anchor) {
+    if (anchor instanceof DeadlineAnchor.StepMet met) {
+      return review
+          .step(met.step())
+          .flatMap(
+              start ->
+                  start.recurrence().filter(again -> again.until().isEmpty()).isPresent()
+                          && !start.items().reportsOnActions()
+                      ? Optional.of(quoted(start) + " repeats indefinitely")
+                      : ofStart(start));
+    }
+    if (anchor instanceof DeadlineAnchor.StepPlanned planned) {
+      return review.step(planned.step()).flatMap(this::neverBoth);
+    }
+    if (anchor instanceof DeadlineAnchor.NextMeeting meeting) {
+      return ofAnchor(meeting.after());
+    }
+    if (anchor instanceof DeadlineAnchor.AnsweredDate date
+        && !asks(review.referral().questions(), date)) {
+      return unlessAnyWorks(
+          review.steps().stream()
+              .filter(other -> asks(other.questions(), date))
+              .map(other -> sendsBack(other) ? Optional.empty() : ofStart(other)));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> ofStart(Step start) {
+    if (step instanceof Step.Obligation duty && duty.byReferral()) {
+      return Optional.of("the referral completes it");
+    }
+    if (review.from(step.doneWith().orElse(step.id())).contains(start.id())) {
+      return Optional.of(quoted(start) + " does not come before it");
+    }
+    if (step.guard()
+        .neededUntil()
+        .filter(decision -> review.from(decision).contains(start.id()))
+        .isPresent()) {
+      return Optional.of("it is no longer needed by the time of " + quoted(start));
+    }
+    return neverBoth(start);
+  }
+
+  private Optional<String> neverBoth(Step other) {
+    if (other.isReplaced()) {
+      return Optional.of("no one is asked for " + quoted(other));
+    }
+    return review.steps().stream()
+        .filter(gate -> !StepGraph.outcomes(gate).isEmpty())
+        .filter(
+            gate ->
+                UnreachableSteps.outcomes(gate).stream()
+                    .noneMatch(outcome -> leadsToBoth(gate, outcome, other)))
+        .findFirst()
+        .map(gate -> "no outcome of " + quoted(gate) + " leads to both it and " + quoted(other))
+        .or(
+            () ->
+                StepBranches.in(review).canBothApply(step.id(), other.id())
+                    ? Optional.empty()
+                    : Optional.of("no case has both it and " + quoted(other)));
+  }
+
+  private boolean leadsToBoth(Step gate, String outcome, Step other) {
+    boolean endsFirst =
+        gate.effect(outcome).closes()
+            && review.precedes(gate.id(), other.id())
+            && !step.guard().evenWhenClosed()
+            && !(step instanceof Step.Endorsement approval && approval.of().equals(gate.id()));
+    return !endsFirst
+        && UnreachableSteps.follows(review, step, gate, outcome)
+        && UnreachableSteps.follows(review, other, gate, outcome);
+  }
+
+  /** A date that is given when work is sent back applies to the next attempt. */
+  private boolean sendsBack(Step other) {
+    return UnreachableSteps.outcomes(other).stream()
+        .flatMap(outcome -> StepGraph.repeatedAfter(other, outcome).stream())
+        .anyMatch(id -> review.from(id).contains(step.id()));
+  }
+
+  private static boolean asks(List<PathwayQuestion> questions, DeadlineAnchor.AnsweredDate date) {
+    return questions.stream().anyMatch(question -> question.field().id().equals(date.question()));
+  }
+
+  private static Optional<String> unlessAnyWorks(Stream<Optional<String>> problems) {
+    return problems
+        .reduce((first, second) -> second.isEmpty() ? second : first)
+        .flatMap(problem -> problem);
+  }
+
+  private static String quoted(Step step) {
+    return "“" + step.labels().task().orElse(step.name()) + "”";
+  }
+}
