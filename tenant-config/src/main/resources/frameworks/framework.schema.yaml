@@ -969,7 +969,7 @@ $defs:
       newly required:
         title: Can older integrations leave it out?
         description: Whether a client of an API version before 2026-12-26 may leave this question unanswered. The record then
-          flags the gap. The default is no.
+          flags the gap. For a fact that a decision asks, so may a client of any version before 2026-12-31. The default is no.
         $ref: '#/$defs/yes or no'
         examples: ['yes']
       signs off:

@@ -8,7 +8,9 @@ in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Sixth version. Each question says what its answer is, and whose.
+  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
+  Each agency's time for its scoping return counts from the request to that agency. The SAR Panel's six-week target is a date again.
+  Those who decide on an adult's review can answer its criteria themselves.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -80,28 +82,28 @@ outside:
   education-secretary: Secretary of State for Education
 
 facts:
-  nominee-tells-family: { name: "The nominated senior professional will notify the family, instead of the Independent Chair", takes: yes or no, personal: no }
-  child-name: { name: Name of the child, takes: short text }
-  adult-name: { name: Name of the adult, takes: short text }
-  born: { name: Date of birth, takes: date }
-  incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
-  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
-  abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
-  died: { name: The child died, takes: yes or no, personal: no }
-  seriously-harmed: { name: The child was seriously harmed, takes: yes or no, personal: no }
-  looked-after: { name: The child was looked after, takes: yes or no, personal: no }
-  in-area: { name: The adult is in the Dudley area, takes: yes or no, personal: no }
-  adult-died: { name: The adult died, takes: yes or no, personal: no }
-  adult-abuse: { name: Abuse or neglect of the adult, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
-  adult-abuse-serious: { name: The abuse or neglect was serious, takes: yes or no, personal: no }
-  working-concern: { name: There is concern that agencies could have worked together more effectively, takes: yes or no, personal: no }
-  care-needs: { name: The adult has care and support needs, takes: yes or no, personal: no }
-  sar-delayed: { name: The review is likely to take longer than six months, takes: yes or no, personal: no }
-  audit-of: { name: Subject of the audit, one of: { child: A child, adult: An adult }, personal: no }
-  audit-questions: { name: Audit questions, repeats: { question: { name: Question, takes: text } } }
-  course-name: { name: Name of the course, takes: short text, personal: no }
-  course-completed-on: { name: Date the course was completed, takes: date, event: the course was completed, personal: no }
-  good-practice-found: { name: The audit found good or excellent practice, takes: yes or no, personal: no }
+  nominee-tells-family: { name: "The nominated senior professional will notify the family, instead of the Independent Chair", takes: yes or no, means: something else, personal: no }
+  child-name: { name: Name of the child, takes: short text, means: name of the subject }
+  adult-name: { name: Name of the adult, takes: short text, means: name of the subject }
+  born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  incident-on: { name: Date of the incident, takes: date, means: date of the incident, event: the incident happened, personal: no }
+  council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
+  abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
+  died: { name: The child died, takes: yes or no, means: whether the subject died, personal: no }
+  seriously-harmed: { name: The child was seriously harmed, takes: yes or no, means: whether the subject was seriously harmed, personal: no }
+  looked-after: { name: The child was looked after, takes: yes or no, means: something else about the subject, personal: no }
+  in-area: { name: The adult is in the Dudley area, takes: yes or no, means: something else, personal: no }
+  adult-died: { name: The adult died, takes: yes or no, means: whether the subject died, personal: no }
+  adult-abuse: { name: Abuse or neglect of the adult, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
+  adult-abuse-serious: { name: The abuse or neglect was serious, takes: yes or no, means: something else about the subject, personal: no }
+  working-concern: { name: There is concern that agencies could have worked together more effectively, takes: yes or no, means: something else, personal: no }
+  care-needs: { name: The adult has care and support needs, takes: yes or no, means: something else about the subject, personal: no }
+  sar-delayed: { name: The review is likely to take longer than six months, takes: yes or no, means: something else, personal: no }
+  audit-of: { name: Subject of the audit, one of: { child: A child, adult: An adult }, means: something else, personal: no }
+  audit-questions: { name: Audit questions, means: something else, repeats: { question: { name: Question, takes: text } } }
+  course-name: { name: Name of the course, takes: short text, means: something else, personal: no }
+  course-completed-on: { name: Date the course was completed, takes: date, means: something else, event: the course was completed, personal: no }
+  good-practice-found: { name: The audit found good or excellent practice, takes: yes or no, means: something else, personal: no }
 
 bodies:
   rapid-review-meeting:
@@ -290,6 +292,7 @@ reviews:
   child-rapid-review:
     name: Rapid Review
     concept: rapid review
+    measured by: [rapid-review, template-to-panel]
     rule: DU-E-04
     also carries: [DU-G-01]
     says: A rapid review is carried out for every notified incident.
@@ -327,7 +330,7 @@ reviews:
       facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, looked-after]
       asks:
         why-refer: { name: Why should this case be considered for a review?, takes: text, rule: DU-F-02 }
-        safeguarding-lead: { name: Who is your organisation's safeguarding lead?, takes: short text, rule: DU-F-01 }
+        safeguarding-lead: { name: Who is your organisation's safeguarding lead?, takes: short text, means: something else, rule: DU-F-01 }
         lead-agrees:
           name: Has your safeguarding lead agreed this referral?
           takes: yes or no
@@ -337,8 +340,8 @@ reviews:
           says: Any organisation can make a referral, with the agreement of its safeguarding lead.
           cites: Framework, Referral
           level: refuse
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       national-notification:
@@ -432,7 +435,7 @@ reviews:
             says: Scoping gathers the basic facts about the case, including the extent of each agency's involvement with the child and family.
             cites: Framework, Initial scoping
             level: warn
-          involvement: { name: What involvement did your agency have with the child and family?, takes: text, for: return, rule: DU-L-02 }
+          involvement: { name: What involvement did your agency have with the child and family?, takes: text, means: involvement of the agency, for: return, rule: DU-L-02 }
           records-secured:
             name: Have you secured your records?
             takes: yes or no
@@ -510,7 +513,7 @@ reviews:
             closed office days count: yes
             of: council-aware
         options:
-          cspr: { name: Child safeguarding practice review, counts as: statutory-review }
+          cspr: { name: Child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
           alternative: { name: Alternative review or audit, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set
@@ -531,7 +534,7 @@ reviews:
             says: The meeting discusses whether any immediate action is needed to ensure children's safety.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          reasons: { name: What are the reasons for this decision?, takes: text }
+          reasons: { name: What are the reasons for this decision?, takes: text, means: reasons for the decision }
           immediate-action: { name: "What immediate action is needed, and what learning should be shared now?", hint: Enter “none” if there is none., takes: text, rule: DU-G-03, replaced by: the report }
           improvement-potential: { name: What potential is there to improve how children are safeguarded?, takes: text, rule: DU-G-03, replaced by: the report }
           alternative-considered:
@@ -810,6 +813,7 @@ reviews:
       their reference: panel-reference
       decided at: rapid-review
       sent at: template-to-panel
+      key events in: what-happened
       sections:
         case-details:
           name: Case details
@@ -862,6 +866,7 @@ reviews:
   safeguarding-adult-review:
     name: Safeguarding Adult Review
     concept: adult review
+    measured by: [sar-recommendation]
     rule: DU-G-02
     says: A referral is screened, signed off for scoping, scoped and considered by the SAR Panel, and the Independent Chair decides whether to hold a review. The report goes to the panel, the committee, the Board and the Executive. It is then shared with the family and published, and a learning event is held.
     cites: "Framework, Safeguarding Adult Reviews"
@@ -911,6 +916,7 @@ reviews:
         lead-consulted:
           name: Which safeguarding lead did you discuss it with?
           takes: short text
+          means: something else
           rule: DU-F-04
           says: Any professional can make a referral, after discussing it with their organisation's safeguarding lead.
           cites: Framework, Referrals
@@ -925,7 +931,7 @@ reviews:
           says: Referrals must be quality assured and authorised by the agency's safeguarding lead or a senior manager before they are submitted.
           cites: Framework, Referrals
           level: refuse
-        authoriser: { name: Name of the person who authorised it, takes: short text, rule: DU-F-06 }
+        authoriser: { name: Name of the person who authorised it, takes: short text, means: something else, rule: DU-F-06 }
         sent-how:
           name: How was the referral sent?
           one of: { service: Through this service, secure-mail: By secure email, other: Another way }
@@ -938,8 +944,8 @@ reviews:
           replaced by: the record
         care-needs: { rule: DU-E-05, must be: yes }
         working-concern: { rule: DU-E-05, must be: yes }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Screening, Agency returns, Decision, Review, Publication, Actions]
     steps:
       screening:
@@ -1071,13 +1077,13 @@ reviews:
             target: 6 weeks
             of: referral
         options:
-          sar: { name: Safeguarding Adult Review, counts as: statutory-review }
+          sar: { name: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
           discretionary-sar: { name: Discretionary Safeguarding Adult Review, counts as: [learning-review, discretionary-statutory-review] }
           other-steps: { name: Other steps, counts as: learning-review }
           no-review: { name: No review, counts as: no-further-action }
         if they disagree: not set
         asks:
-          reasons: { name: What are the reasons for the panel's recommendation?, takes: text, rule: DU-I-04 }
+          reasons: { name: What are the reasons for the panel's recommendation?, takes: text, means: reasons for the decision, rule: DU-I-04 }
       sar-decision:
         decision: Independent Chair's decision on a review
         task: Decide whether to hold a review
@@ -1097,7 +1103,7 @@ reviews:
             within: 10 working days
             of: sar-recommendation
         options:
-          sar: { name: Safeguarding Adult Review, counts as: statutory-review }
+          sar: { name: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
           discretionary-sar: { name: Discretionary Safeguarding Adult Review, counts as: [learning-review, discretionary-statutory-review] }
           other-steps:
             name: Other steps
@@ -1120,7 +1126,7 @@ reviews:
           working-concern: {}
           adult-abuse-serious: {}
           adult-abuse: {}
-          reasons: { name: What are the reasons for your decision?, takes: text, rule: DU-I-04 }
+          reasons: { name: What are the reasons for your decision?, takes: text, means: reasons for the decision, rule: DU-I-04 }
           why-discretionary:
             name: The case does not meet the criteria. What could be learned from a review?
             takes: text

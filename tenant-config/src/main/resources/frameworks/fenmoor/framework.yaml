@@ -322,7 +322,7 @@ reviews:
           - { within: 20 working days, of: known-on }
           - { at least: 5 working days, before: next meeting of conference after referral }
         options:
-          review: { name: A Joint Review, when: { any of: [{ fact: died }, { fact: lasting-harm }] }, rule: FM-E-03, counts as: statutory-review }
+          review: { name: A Joint Review, when: { any of: [{ fact: died }, { fact: lasting-harm }] }, rule: FM-E-03, counts as: statutory-review, leads to: another statutory review }
           no-review: { name: No review, counts as: no-further-action }
         if they disagree: committee-dispute
         event: the Case Committee decided

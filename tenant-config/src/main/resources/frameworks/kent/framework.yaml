@@ -5,7 +5,8 @@ name: Kent Safeguarding Children Multi-Agency Partnership
 version: 6
 in force from: 2020-03-09
 changes: >-
-  Sixth version. Each question says what its answer is, and whose.
+  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
+  Sending the papers asks whether the serious incident notification is in the pack. No deadline, decision or notice has changed.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -86,37 +87,39 @@ outside:
   education-secretary: Secretary of State for Education
 
 facts:
-  child-name: { name: Name of the child, takes: short text }
-  born: { name: Date of birth, takes: date }
-  incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
-  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
-  panel-notified: { name: The local authority has notified the national Panel, takes: yes or no, personal: no }
-  panel-notified-on: { name: Date the national Panel was notified, hint: "If you leave this blank, we will use the date of this referral.", takes: date, not before: incident-on, newly required: yes, personal: no }
-  abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
-  died: { name: The child died, takes: yes or no, personal: no }
+  child-name: { name: Name of the child, takes: short text, means: name of the subject }
+  born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  incident-on: { name: Date of the incident, takes: date, means: date of the incident, event: the incident happened, personal: no }
+  council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
+  panel-notified: { name: The local authority has notified the national Panel, takes: yes or no, means: something else, personal: no }
+  panel-notified-on: { name: Date the national Panel was notified, hint: "If you leave this blank, we will use the date of this referral.", takes: date, means: something else, not before: incident-on, newly required: yes, personal: no }
+  abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
+  died: { name: The child died, takes: yes or no, means: whether the subject died, personal: no }
   seriously-harmed:
     name: The child was seriously harmed
     hint: This includes impairment of physical health, and serious or long-term impairment of mental health or of intellectual, emotional, social or behavioural development. A child who recovers may still have been seriously harmed.
     takes: yes or no
+    means: whether the subject was seriously harmed
     personal: no
-  place: { name: Where it happened, one of: { our-area: In Kent, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, personal: no }
-  normally-resident: { name: Normally lives in Kent, takes: yes or no, personal: no }
-  looked-after: { name: The child was looked after, takes: yes or no, personal: no }
-  improvements: { name: "The case highlights, or may highlight, improvements needed to safeguard children", takes: yes or no, personal: no }
-  recurrent-themes: { name: "The case highlights, or may highlight, recurrent themes", takes: yes or no, personal: no }
-  agencies-together: { name: The case raises concerns about how two or more agencies worked together, takes: yes or no, personal: no }
-  panel-suggested: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
-  one-agency: { name: There is concern about the actions of a single agency, takes: yes or no, personal: no }
-  no-agency: { name: "No agency was involved, and this is a cause for concern", takes: yes or no, personal: no }
-  several-areas: { name: "More than one local authority, police or health area was involved", takes: yes or no, personal: no }
-  information-refused: { name: An agency disputes a formal request for information or has not complied with it, takes: yes or no, personal: no }
-  institutional-setting: { name: The case raises safeguarding issues in an institutional setting, hint: "This includes children's homes, secure children's homes, other residential settings, custody and any other place of detention.", takes: yes or no, personal: no }
-  errors-found: { name: The review found actual or potential errors or violations, takes: yes or no, personal: no }
+  place: { name: Where it happened, one of: { our-area: In Kent, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, means: something else, personal: no }
+  normally-resident: { name: Normally lives in Kent, takes: yes or no, means: something else, personal: no }
+  looked-after: { name: The child was looked after, takes: yes or no, means: something else about the subject, personal: no }
+  improvements: { name: "The case highlights, or may highlight, improvements needed to safeguard children", takes: yes or no, means: something else, personal: no }
+  recurrent-themes: { name: "The case highlights, or may highlight, recurrent themes", takes: yes or no, means: something else, personal: no }
+  agencies-together: { name: The case raises concerns about how two or more agencies worked together, takes: yes or no, means: something else, personal: no }
+  panel-suggested: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, means: something else, personal: no }
+  one-agency: { name: There is concern about the actions of a single agency, takes: yes or no, means: something else, personal: no }
+  no-agency: { name: "No agency was involved, and this is a cause for concern", takes: yes or no, means: something else, personal: no }
+  several-areas: { name: "More than one local authority, police or health area was involved", takes: yes or no, means: something else, personal: no }
+  information-refused: { name: An agency disputes a formal request for information or has not complied with it, takes: yes or no, means: something else, personal: no }
+  institutional-setting: { name: The case raises safeguarding issues in an institutional setting, hint: "This includes children's homes, secure children's homes, other residential settings, custody and any other place of detention.", takes: yes or no, means: something else, personal: no }
+  errors-found: { name: The review found actual or potential errors or violations, takes: yes or no, means: something else, personal: no }
   panel-response:
     name: The national Panel's response to the decision
     one of: { agrees: It agrees, disagrees: It disagrees, more-information: It asks for more information }
+    means: something else
     personal: no
-  panel-feedback: { name: The national Panel's feedback, takes: text }
+  panel-feedback: { name: The national Panel's feedback, takes: text, means: something else }
 
 bodies:
   rapid-review-group:
@@ -233,6 +236,7 @@ reviews:
   rapid-review:
     name: Rapid Review
     concept: rapid review
+    measured by: [outcome-to-panel]
     rule: KE-E-04
     also carries: [KE-E-10]
     says: The Rapid Review Group carries out a rapid review of every case notified to the national Panel. Other cases go to the Practice Review Group.
@@ -288,8 +292,8 @@ reviews:
       by: [local-authority]
       facts: [child-name, born, incident-on, council-aware, panel-notified, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview and starts the draft report.", takes: text }
-        national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no, rule: KE-F-02 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview and starts the draft report.", takes: text, means: account of what happened }
+        national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, means: something else, personal: no, rule: KE-F-02 }
         initial-assessment:
           name: Which key areas should the rapid review consider?
           takes: text
@@ -298,8 +302,8 @@ reviews:
           cites: Framework, Duty to notify
           level: refuse
         long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       national-notification:
@@ -379,7 +383,7 @@ reviews:
             says: An agency summary covers the basic facts, the extent of the agency's involvement, the learning, action already taken and any further recommendations.
             cites: Framework, Initial scoping
             level: warn
-          involvement: { name: What involvement did your agency have with the child and family?, takes: text, for: summary, rule: KE-L-02 }
+          involvement: { name: What involvement did your agency have with the child and family?, takes: text, means: involvement of the agency, for: summary, rule: KE-L-02 }
           summary-learning: { name: "What learning have you identified, either new or repeated from previous reviews?", takes: text, for: summary, rule: KE-L-02 }
           summary-action: { name: What action has your agency already taken?, takes: text, for: summary, rule: KE-L-02 }
           summary-recommendations: { name: What further action do you recommend?, takes: text, for: summary, rule: KE-L-02 }
@@ -519,7 +523,7 @@ reviews:
             by: day 14
             of: referral
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review }
+          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
           alternative: { name: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: group-disagreement
@@ -543,6 +547,7 @@ reviews:
           reasons:
             name: Are the criteria for a local review met? Give your reasons
             takes: text
+            means: reasons for the decision
             rule: KE-I-04
             says: Clear reasons must be given for the decision and for the recommendation on a national review.
             cites: Framework, Rapid Review meeting
@@ -574,7 +579,7 @@ reviews:
             says: The meeting must record the eleven points listed in the framework, including the criteria considered and who made the decision.
             cites: Framework, Rapid Review meeting
             level: refuse
-          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, rule: KE-G-04, replaced by: the report }
+          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, means: how people are being kept safe, rule: KE-G-04, replaced by: the report }
           case-facts: { name: What happened?, hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, rule: KE-G-04, replaced by: the report }
           agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, prefill: agencies that took part, rule: KE-G-04, replaced by: the record }
           agencies-missing:
@@ -1127,6 +1132,7 @@ reviews:
       their reference: national-reference
       decided at: decision
       sent at: outcome-to-panel
+      key events in: what-happened
       sections:
         case-details:
           name: Case details
@@ -1193,6 +1199,7 @@ reviews:
   practice-review:
     name: Practice Review Group
     concept: learning review
+    measured by: [published]
     rule: KE-I-08
     says: The Practice Review Group decides whether to hold a practice review in cases that were not notified to the national Panel.
     cites: Framework, Introduction
@@ -1209,8 +1216,8 @@ reviews:
           takes: text
           rule: KE-E-10
         long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Decision, Review, Publication, Actions]
     steps:
       decision:
@@ -1223,7 +1230,7 @@ reviews:
         stage: Decision
         rule: KE-I-08
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review }
+          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
           alternative: { name: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set
@@ -1242,7 +1249,7 @@ reviews:
             one of: { none: Neither, adult: A safeguarding adult review, domestic: A domestic homicide review, both: Both }
             personal: no
             rule: KE-E-11
-          reasons: { name: What are the reasons for the decision?, takes: text, rule: KE-I-08 }
+          reasons: { name: What are the reasons for the decision?, takes: text, means: reasons for the decision, rule: KE-I-08 }
           why-no-more-learning: { name: Why is there no further learning to be gained?, takes: text, for: [alternative, none], rule: KE-I-05 }
       commissioning-told:
         duty: National Panel notified of the decision to hold a practice review

@@ -8,7 +8,10 @@ in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01
 changes: >-
-  Sixth version. Each question says what its answer is, and whose.
+  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
+  The serious incident notification is one task, which can be dated before the referral.
+  Those who decide on an adult's review can answer its criteria themselves.
+  The Lead Safeguarding Partners need the scrutineer's view or attendance, or a reason, to settle a professional difference.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -124,71 +127,80 @@ facts:
   subject:
     name: The person concerned
     one of: { child: A child, adult: An adult, both: A child and an adult }
+    means: something else about the subject
     personal: no
-  subject-name: { name: Name of the person concerned, takes: short text }
-  born: { name: Date of birth, takes: date }
-  incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
-  professional-aware: { name: When a professional became aware, takes: date and time, event: a professional became aware, not before: incident-on, newly required: yes, personal: no }
-  council-aware: { name: When the council became aware, takes: date and time, event: the council became aware, not before: incident-on, newly required: yes, personal: no }
-  died: { name: The person died, takes: yes or no, personal: no }
-  died-on: { name: Date of death, takes: date, event: the person died, personal: no }
+  subject-name: { name: Name of the person concerned, takes: short text, means: name of the subject }
+  born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  incident-on: { name: Date of the incident, takes: date, means: date of the incident, event: the incident happened, personal: no }
+  professional-aware: { name: When a professional became aware, takes: date and time, means: something else, event: a professional became aware, not before: incident-on, newly required: yes, personal: no }
+  council-aware: { name: When the council became aware, takes: date and time, means: something else, event: the council became aware, not before: incident-on, newly required: yes, personal: no }
+  died: { name: The person died, takes: yes or no, means: whether the subject died, personal: no }
+  died-on: { name: Date of death, takes: date, means: date of death of the subject, event: the person died, personal: no }
   seriously-harmed:
     name: The person was seriously harmed
     hint: This means serious or long-term impairment of mental health or of intellectual, emotional, social or behavioural development. It also includes physical harm.
     takes: yes or no
+    means: whether the subject was seriously harmed
     personal: no
   abuse:
     name: Abuse or neglect
     one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }
+    means: something else
     personal: no
   place:
     name: Where it happened
     one of: { our-area: In Milton Keynes, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }
+    means: something else
     personal: no
-  normally-resident: { name: Normally lives in Milton Keynes, takes: yes or no, personal: no }
-  looked-after: { name: The child was looked after, takes: yes or no, personal: no }
-  care-leaver: { name: The person was a care leaver, takes: yes or no, personal: no }
-  improvements: { name: "The case highlights, or may highlight, improvements needed to safeguard children", takes: yes or no, personal: no }
-  recurrent-themes: { name: "The case highlights, or may highlight, recurrent themes", takes: yes or no, personal: no }
-  agencies-together: { name: The case raises concerns about how two or more agencies worked together, takes: yes or no, personal: no }
-  panel-suggested: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
-  adult-in-area: { name: The adult is or was in the Milton Keynes area, takes: yes or no, personal: no }
-  adult-abuse-serious: { name: The abuse or neglect of the adult was serious, takes: yes or no, personal: no }
-  care-needs: { name: The adult had care and support needs, takes: yes or no, personal: no }
-  worked-together: { name: There is reasonable cause for concern about how agencies worked together, takes: yes or no, personal: no }
-  rough-sleeping: { name: The person was known to be sleeping rough, takes: yes or no, personal: no }
-  violent-death: { name: "The death resulted, or appears to have resulted, from violence, abuse or neglect", takes: yes or no, personal: no }
+  normally-resident: { name: Normally lives in Milton Keynes, takes: yes or no, means: something else, personal: no }
+  looked-after: { name: The child was looked after, takes: yes or no, means: something else about the subject, personal: no }
+  care-leaver: { name: The person was a care leaver, takes: yes or no, means: something else about the subject, personal: no }
+  improvements: { name: "The case highlights, or may highlight, improvements needed to safeguard children", takes: yes or no, means: something else, personal: no }
+  recurrent-themes: { name: "The case highlights, or may highlight, recurrent themes", takes: yes or no, means: something else, personal: no }
+  agencies-together: { name: The case raises concerns about how two or more agencies worked together, takes: yes or no, means: something else, personal: no }
+  panel-suggested: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, means: something else, personal: no }
+  adult-in-area: { name: The adult is or was in the Milton Keynes area, takes: yes or no, means: something else, personal: no }
+  adult-abuse-serious: { name: The abuse or neglect of the adult was serious, takes: yes or no, means: something else about the subject, personal: no }
+  care-needs: { name: The adult had care and support needs, takes: yes or no, means: something else about the subject, personal: no }
+  worked-together: { name: There is reasonable cause for concern about how agencies worked together, takes: yes or no, means: something else about the subject, personal: no }
+  rough-sleeping: { name: The person was known to be sleeping rough, takes: yes or no, means: something else about the subject, personal: no }
+  violent-death: { name: "The death resulted, or appears to have resulted, from violence, abuse or neglect", takes: yes or no, means: something else about the subject, personal: no }
   by-whom:
     name: Who is thought to have caused the death
     one of: { relative: A relative, partner: An intimate partner, household: A member of the same household, other: Someone else }
+    means: something else about the subject
     personal: no
-  domestic-death: { name: The death may be related to domestic abuse, takes: yes or no, personal: no }
-  coercion: { name: Controlling or coercive behaviour, takes: yes or no, personal: no }
-  honour-based: { name: Honour-based abuse or female genital mutilation, takes: yes or no, personal: no }
+  domestic-death: { name: The death may be related to domestic abuse, takes: yes or no, means: something else about the subject, personal: no }
+  coercion: { name: Controlling or coercive behaviour, takes: yes or no, means: something else about the subject, personal: no }
+  honour-based: { name: Honour-based abuse or female genital mutilation, takes: yes or no, means: something else about the subject, personal: no }
   dhr-route:
     name: How the Community Safety Partnership was informed of the death
     one of: { police-notice: Written notification from the police, referral: Referral by another partner or agency }
+    means: something else
     personal: no
-  threshold-disputed: { name: The partners disagree about whether the threshold for a serious incident notification or a Safeguarding Adult Review is met, takes: yes or no, stays yes: yes, newly required: yes, personal: no }
-  other-threshold-disputed: { name: "The partners disagree about whether another threshold is met, such as for a Domestic Homicide Review", takes: yes or no, personal: no }
+  threshold-disputed: { name: The partners disagree about whether the threshold for a serious incident notification or a Safeguarding Adult Review is met, takes: yes or no, means: something else, stays yes: yes, newly required: yes, personal: no }
+  other-threshold-disputed: { name: "The partners disagree about whether another threshold is met, such as for a Domestic Homicide Review", takes: yes or no, means: something else, personal: no }
   directed-by:
     name: Who directed the referral to the Review Group?
     one of: { delegated-partners: The Delegated Safeguarding Partners, lead-partners: The Lead Safeguarding Partners, community-safety: The Community Safety Partnership }
+    means: something else
     personal: no
-  near-miss: { name: "A child, or an adult with care and support needs, could have died or been seriously harmed", takes: yes or no, personal: no }
-  group-incident: { name: An incident or situation involving a group of children or adults has identified areas for the partnership to develop, takes: yes or no, personal: no }
-  below-threshold: { name: "The partners agree that the threshold for a statutory review is not met, but there is an opportunity to learn", takes: yes or no, personal: no }
+  near-miss: { name: "A child, or an adult with care and support needs, could have died or been seriously harmed", takes: yes or no, means: something else about the subject, personal: no }
+  group-incident: { name: An incident or situation involving a group of children or adults has identified areas for the partnership to develop, takes: yes or no, means: something else, personal: no }
+  below-threshold: { name: "The partners agree that the threshold for a statutory review is not met, but there is an opportunity to learn", takes: yes or no, means: something else about the subject, personal: no }
   birth:
     name: Birth outcome
     one of: { live: Live birth, stillborn: Stillborn, planned-termination: Lawful planned termination }
+    means: something else about the subject
     personal: no
   place-of-death:
     name: Where the child died
     one of: { our-area: In Milton Keynes, elsewhere-in-the-uk: Elsewhere in the United Kingdom, abroad: Abroad }
+    means: something else about the subject
     personal: no
-  agreed-with-partnership: { name: The other partnership involved has agreed that the death will be reviewed in Milton Keynes, takes: yes or no, personal: no }
-  actions-with-dasp: { name: Some of the actions sit with the Domestic Abuse Strategic Partnership Board, takes: yes or no, personal: no }
-  suicide-after-abuse: { name: A person known to have experienced domestic abuse died by suicide, takes: yes or no, personal: no }
+  agreed-with-partnership: { name: The other partnership involved has agreed that the death will be reviewed in Milton Keynes, takes: yes or no, means: something else about the subject, personal: no }
+  actions-with-dasp: { name: Some of the actions sit with the Domestic Abuse Strategic Partnership Board, takes: yes or no, means: something else, personal: no }
+  suicide-after-abuse: { name: A person known to have experienced domestic abuse died by suicide, takes: yes or no, means: something else, personal: no }
 
 bodies:
   lcrp:
@@ -827,6 +839,7 @@ reviews:
   child-rapid-review:
     name: Rapid Review (child)
     concept: rapid review
+    measured by: [recommendation, national-panel-outcome]
     rule: MK-G-01
     says: In a child's case, threshold agreement, notification and a rapid review come before any local child safeguarding practice review.
     cites: Thresholds, Appendix 1
@@ -898,8 +911,8 @@ reviews:
             internal-review: Internal incident review
             other: Another meeting or review
           personal: no
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form:
@@ -1090,7 +1103,7 @@ reviews:
             of: referral
             extension: none
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review }
+          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
           cle: { name: Collaborative Learning Exercise, counts as: learning-exercise }
           nfa: { name: No further action, counts as: no-further-action }
           learning-complete: { name: The rapid review has captured all the learning, counts as: learning-complete }
@@ -1103,6 +1116,7 @@ reviews:
           reasons:
             name: What are the reasons for the panel's recommendation?
             takes: text
+            means: reasons for the decision
             rule: MK-I-01
             says: The panel refers a child's case for a local child safeguarding practice review, a Collaborative Learning Exercise or no further action.
             cites: Thresholds, Appendix 1
@@ -1125,7 +1139,7 @@ reviews:
             says: In every rapid review, the panel identifies any immediate learning to implement and any good practice to share.
             cites: Thresholds, Local Case Review Panel
             level: refuse
-          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, replaced by: the report }
+          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, means: how people are being kept safe, replaced by: the report }
           national-review: { name: "Is a national review needed, and why?", takes: text, replaced by: the report }
           more-learning: { name: "What more could be learned, and did any expected agency not contribute?", takes: text, replaced by: the report }
           why-complete:
@@ -1564,6 +1578,7 @@ reviews:
       their reference: panel-reference
       decided at: [recommendation, scrutineer]
       sent at: national-panel-outcome
+      key events in: what-happened
       sections:
         case-details:
           name: Case details
@@ -1614,6 +1629,7 @@ reviews:
   adult-rapid-review:
     name: Rapid Review (adult)
     concept: rapid review
+    measured by: [recommendation, scrutineer]
     rule: MK-G-02
     says: In an adult's case, threshold agreement and a rapid review come before any Safeguarding Adult Review. There is no notification stage.
     cites: Thresholds, Appendix 2
@@ -1660,7 +1676,7 @@ reviews:
       reason: MK-F-10
       asks:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
-        line-manager: { name: Which line manager did you discuss it with?, takes: short text, rule: MK-F-07 }
+        line-manager: { name: Which line manager did you discuss it with?, takes: short text, means: something else, rule: MK-F-07 }
         line-manager-agrees:
           name: Does your line manager agree that the threshold is met?
           takes: yes or no
@@ -1683,8 +1699,8 @@ reviews:
             internal-review: Internal incident review
             other: Another meeting or review
           personal: no
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
@@ -1761,7 +1777,7 @@ reviews:
               cites: Thresholds, Appendix 2
               level: refuse
         options:
-          sar: { name: Safeguarding Adult Review, counts as: statutory-review }
+          sar: { name: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
           cle:
             name: Collaborative Learning Exercise
             counts as: learning-exercise
@@ -1781,6 +1797,7 @@ reviews:
           reasons:
             name: What are the reasons for the panel's recommendation?
             takes: text
+            means: reasons for the decision
             rule: MK-I-02
             says: The panel refers an adult's case for a Safeguarding Adult Review, a Collaborative Learning Exercise or no further action.
             cites: Thresholds, Appendix 2
@@ -2075,6 +2092,7 @@ reviews:
   domestic-homicide-rapid-review:
     name: Rapid Review (domestic homicide)
     concept: rapid review
+    measured by: [recommendation, scrutineer]
     rule: MK-G-03
     says: In a domestic homicide case, a referral and a rapid review come before the full review.
     cites: Thresholds, Appendix 3
@@ -2127,8 +2145,8 @@ reviews:
           must be: no
           rule: MK-F-05
         lessons: { name: What lessons might there be for inter-agency working?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
@@ -2197,7 +2215,7 @@ reviews:
             of: referral
             extension: { by: lcrp, rule: MK-H-09 }
         options:
-          dhr: { name: Domestic Homicide Review, counts as: statutory-review }
+          dhr: { name: Domestic Homicide Review, counts as: statutory-review, leads to: domestic abuse death review }
           cle: { name: Collaborative Learning Exercise, counts as: learning-exercise }
           nfa: { name: No further action, counts as: no-further-action }
         if they disagree: domestic-homicide-threshold
@@ -2205,6 +2223,7 @@ reviews:
           reasons:
             name: What are the reasons for the panel's recommendation?
             takes: text
+            means: reasons for the decision
             rule: MK-I-03
             says: The panel agrees whether to progress to a statutory review or a Collaborative Learning Exercise, or to take no further action.
             cites: Thresholds, Local Case Review Panel
@@ -2215,6 +2234,7 @@ reviews:
           parallel-reviews:
             name: Are any other reviews running in parallel? Give details
             takes: text
+            means: parallel proceedings
             rule: MK-G-07
             says: In a domestic homicide case, the rapid review considers parallel reviews, racial and cultural factors, and scope.
             cites: Thresholds, Appendix 3
@@ -2577,6 +2597,7 @@ reviews:
         group-member:
           name: Which member of the Review Group did you discuss it with?
           takes: short text
+          means: something else
           rule: MK-F-08
           says: The professional first discusses the case with their agency's representative on the Review Group. If they agree, the case is referred using the form.
           cites: Thresholds, Appendix 4

@@ -7,7 +7,8 @@ version: 6
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
-  Sixth version. Each question says what its answer is, and whose.
+  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
+  No deadline, decision or notice has changed.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -67,17 +68,18 @@ outside:
   ofsted: Ofsted
 
 facts:
-  publication: { name: Will the report be published?, takes: yes or no, personal: no }
-  child-name: { name: Full name of the child, takes: short text }
-  also-known-as: { name: Also known as, takes: short text }
-  born: { name: Date of birth, takes: date }
-  incident-at: { name: Date and time of death or critical incident, takes: date and time, event: the incident happened, personal: no }
-  address: { name: Address, takes: short text }
-  current-location: { name: Current location of the child, takes: short text }
-  ofsted-told: { name: Ofsted has been notified, takes: yes or no, personal: no }
-  sex: { name: Sex, one of: { male: Male, female: Female } }
+  publication: { name: Will the report be published?, takes: yes or no, means: something else, personal: no }
+  child-name: { name: Full name of the child, takes: short text, means: name of the subject }
+  also-known-as: { name: Also known as, takes: short text, means: other names of the subject }
+  born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  incident-at: { name: Date and time of death or critical incident, takes: date and time, means: date of the incident, event: the incident happened, personal: no }
+  address: { name: Address, takes: short text, means: address of the subject }
+  current-location: { name: Current location of the child, takes: short text, means: something else about the subject }
+  ofsted-told: { name: Ofsted has been notified, takes: yes or no, means: something else, personal: no }
+  sex: { name: Sex, one of: { male: Male, female: Female }, means: sex of the subject }
   ethnic-group:
     name: Ethnic group
+    means: ethnicity of the subject
     one of:
       white-british: White British
       white-irish: White Irish
@@ -100,18 +102,23 @@ facts:
   immigration-status:
     name: Immigration status
     one of: { asylum-seeker: Asylum seeker, exceptional-leave: Exceptional leave to remain, refugee: Refugee status, none-of-these: "None of these, for example a British citizen" }
+    means: something else
   incident-kind:
     name: Type of incident
     one of: { critical-incident: Critical incident or inter-agency concern, death: Death }
+    means: whether the subject died
+    yes if: death
     personal: no
   scr-likely:
     name: The criteria for a Serious Case Review are likely to be met
     hint: The policy uses the statutory criteria and does not set them out.
     takes: yes or no
+    means: something else
     personal: no
   case-kind:
     name: Type of case
     one of: { near-miss: A near miss, poor-practice: Poor practice with a poor outcome, complex-good: A complex case with a positive outcome and good multi-agency work, good-practice: An example of good practice, other: Another type of case }
+    means: something else
     personal: no
 
 bodies:
@@ -283,6 +290,7 @@ reviews:
         safeguarding-lead:
           name: Who is your agency's safeguarding lead?
           takes: short text
+          means: something else
           rule: ST-F-03
           says: A case should be referred if the agency's safeguarding lead considers that a review would promote multi-agency learning.
           cites: Policy, Multi-Agency Learning Reviews
@@ -311,23 +319,24 @@ reviews:
         immigration-status: { rule: ST-L-07 }
         family:
           name: Who else is in the family or household?
+          means: family and household
           rule: ST-F-11
           also carries: [ST-F-02]
           repeats:
-            name: { name: Name, takes: short text }
-            born: { name: Date of birth, takes: date }
-            relationship: { name: Relationship to the child, takes: short text }
-            address: { name: Address, takes: short text }
+            name: { name: Name, takes: short text, means: name of someone in the case }
+            born: { name: Date of birth, takes: date, means: date of birth of someone in the case }
+            relationship: { name: Relationship to the child, takes: short text, means: relationship to the subject }
+            address: { name: Address, takes: short text, means: address of someone in the case }
           or none: No other family or household members are known
         incident-kind:
           rule: ST-F-09
           says: The form records whether the case is a death or a critical incident, and gives an account of what happened.
           cites: "Policy, Referral form, section C"
           level: refuse
-        summary: { name: What happened?, takes: text, rule: ST-F-09, also carries: [ST-F-02] }
+        summary: { name: What happened?, takes: text, means: account of what happened, rule: ST-F-09, also carries: [ST-F-02] }
         referrer-contact: { name: Your work address and phone number, takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       circulated:
@@ -407,6 +416,7 @@ reviews:
           reasons:
             name: What are the reasons for the panel's decision?
             takes: text
+            means: reasons for the decision
             rule: ST-I-01
           new-learning:
             name: What new learning could be gained?
@@ -495,12 +505,12 @@ reviews:
         cites: Policy, Referrals
         level: refuse
         options:
-          scr-required: { name: A Serious Case Review is required, counts as: statutory-review }
+          scr-required: { name: A Serious Case Review is required, counts as: statutory-review, leads to: child practice review }
           other-form: { name: "Not required, but another form of review is recommended", counts as: learning-review }
           not-required: { name: Not required, counts as: no-further-action }
         if they disagree: not set
         asks:
-          reasons: { name: What are the reasons for your recommendation?, takes: text, rule: ST-I-02 }
+          reasons: { name: What are the reasons for your recommendation?, takes: text, means: reasons for the decision, rule: ST-I-02 }
         set by case: The policy does not set a deadline.
       chair-decision:
         decision: Independent Chair's decision
@@ -517,13 +527,13 @@ reviews:
         level: refuse
         assumed: The Independent Chair's agreement is needed for a Serious Case Review or another form of review. The panel can decide on a Multi-Agency Learning Review itself.
         options:
-          scr: { name: Serious Case Review, counts as: statutory-review }
+          scr: { name: Serious Case Review, counts as: statutory-review, leads to: child practice review }
           other-form: { name: Review in another form, counts as: learning-review }
           no-scr: { name: No Serious Case Review, counts as: no-further-action }
         if they disagree: not set
         guidance: ["Scrutinise the panel's information and the Service Director's recommendation. A decision against a Serious Case Review goes to the national panel."]
         asks:
-          reasons: { name: What are the reasons for your decision?, takes: text, rule: ST-I-03 }
+          reasons: { name: What are the reasons for your decision?, takes: text, means: reasons for the decision, rule: ST-I-03 }
           method:
             name: Which methodology will the review use?
             one of: { systems-review: Systems review, root-cause-analysis: Root cause analysis, appreciative-inquiry: Appreciative inquiry, other: Another methodology }
@@ -582,7 +592,7 @@ reviews:
         asks:
           scr-panel-members:
             name: Who is on the panel?
-            repeats: { name: { name: Name, takes: short text }, agency: { name: Agency, takes: short text } }
+            repeats: { name: { name: Name, takes: short text, means: something else }, agency: { name: Agency, takes: short text } }
             newly required: yes
             rule: ST-A-04
             says: A panel is agreed for each Serious Case Review.
@@ -1104,6 +1114,7 @@ reviews:
       to: national-panel
       decided at: [panel-decision, service-director-recommendation, chair-decision]
       sent at: [ofsted-and-panel-told, no-review-submitted]
+      key events in: what-happened
       signed off by: board-chair
       sections:
         case-details:

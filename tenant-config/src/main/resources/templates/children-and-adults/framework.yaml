@@ -62,30 +62,32 @@ outside:
   abuse-commissioner: Domestic Abuse Commissioner
 
 facts:
-  person-name: { name: Name of the person, takes: short text }
-  born: { name: Date of birth, takes: date }
-  incident-on: { name: Date of the death or incident, takes: date, event: the death or incident happened, not before: born, personal: no }
-  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
-  abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
-  died: { name: The person died, takes: yes or no, personal: no }
+  person-name: { name: Name of the person, takes: short text, means: name of the subject }
+  born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  incident-on: { name: Date of the death or incident, takes: date, means: date of the incident, event: the death or incident happened, not before: born, personal: no }
+  council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
+  abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
+  died: { name: The person died, takes: yes or no, means: whether the subject died, personal: no }
   seriously-harmed:
     name: The person was seriously harmed
     hint: This includes long-term impairment of physical or mental health, or of development. A person who recovers may still have been seriously harmed.
     takes: yes or no
+    means: whether the subject was seriously harmed
     personal: no
-  place: { name: Where it happened, one of: { our-area: In our area, elsewhere: Elsewhere in England, abroad: Outside England }, personal: no }
-  lives-here: { name: Normally lives in our area, takes: yes or no, personal: no }
-  looked-after: { name: The child was looked after by a local authority, takes: yes or no, personal: no }
-  care-leaver: { name: The person was a care leaver, takes: yes or no, personal: no }
-  improvements: { name: "The case highlights improvements that are needed, including any identified before", takes: yes or no, personal: no }
-  recurring-themes: { name: The case highlights recurrent themes, takes: yes or no, personal: no }
-  working-together: { name: There is concern about how agencies worked together, takes: yes or no, personal: no }
-  panel-view: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
-  care-needs: { name: The person is an adult with care and support needs, hint: This applies whether or not the council was meeting those needs., takes: yes or no, personal: no }
+  place: { name: Where it happened, one of: { our-area: In our area, elsewhere: Elsewhere in England, abroad: Outside England }, means: something else, personal: no }
+  lives-here: { name: Normally lives in our area, takes: yes or no, means: something else about the subject, personal: no }
+  looked-after: { name: The child was looked after by a local authority, takes: yes or no, means: something else about the subject, personal: no }
+  care-leaver: { name: The person was a care leaver, takes: yes or no, means: something else about the subject, personal: no }
+  improvements: { name: "The case highlights improvements that are needed, including any identified before", takes: yes or no, means: something else, personal: no }
+  recurring-themes: { name: The case highlights recurrent themes, takes: yes or no, means: something else, personal: no }
+  working-together: { name: There is concern about how agencies worked together, takes: yes or no, means: something else, personal: no }
+  panel-view: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, means: something else, personal: no }
+  care-needs: { name: The person is an adult with care and support needs, hint: This applies whether or not the council was meeting those needs., takes: yes or no, means: something else about the subject, personal: no }
   close-person:
     name: The death appears to have resulted from violence, abuse or neglect by a relative, a current or former partner, or a member of the same household
     hint: This can include a death by suicide.
     takes: yes or no
+    means: something else about the subject
     personal: no
 
 bodies:
@@ -238,6 +240,7 @@ reviews:
   rapid-review:
     name: Rapid review of a child's case
     concept: rapid review
+    measured by: [decision, outcome-sent]
     rule: NA-C-10
     says: A rapid review follows every serious incident notification, and is only held where there has been a notification.
     cites: Panel
@@ -267,9 +270,9 @@ reviews:
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
       asks:
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
@@ -322,7 +325,7 @@ reviews:
         after: [panel-notified]
         rule: NA-C-10
         options:
-          local-review: { name: Local child safeguarding practice review, counts as: statutory-review }
+          local-review: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
           other-learning: { name: Alternative learning review, counts as: learning-review }
           none: { name: No further review, counts as: no-further-action }
         if they disagree: not set
@@ -348,14 +351,15 @@ reviews:
             name: Briefly, what happened?
             replaced by: the report
             takes: text
+            means: account of what happened
             rule: NA-C-14
             says: A rapid review records the facts, immediate safeguarding arrangements, any immediate learning and the reasons for the decision.
             cites: Panel
             level: warn
             assumed: These questions follow the national Panel's 2019 guidance. They have not been checked against its June 2025 guidance.
-          safe-now: { name: What immediate safeguarding arrangements are in place for everyone involved?, takes: text, rule: NA-C-14, replaced by: the report }
+          safe-now: { name: What immediate safeguarding arrangements are in place for everyone involved?, takes: text, means: how people are being kept safe, rule: NA-C-14, replaced by: the report }
           learnt: { name: "What learning has been identified, and how will it be shared?", takes: text, rule: NA-C-14, replaced by: the report }
-          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-C-14 }
+          reasons: { name: What are the reasons for the decision?, takes: text, means: reasons for the decision, rule: NA-C-14 }
       outcome-sent:
         duty: Outcome sent to the national Panel
         task: Send the outcome to the national Panel
@@ -567,6 +571,7 @@ reviews:
       their reference: panel-reference
       decided at: decision
       sent at: outcome-sent
+      key events in: what-happened
       sections:
         case-details:
           name: Case details
@@ -634,11 +639,12 @@ reviews:
       rule: NA-C-05
       facts: [person-name, born, incident-on, council-aware, abuse, died, looked-after, care-leaver]
       asks:
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
 
   adult-review:
     name: Safeguarding adults review
     concept: adult review
+    measured by: [decision]
     rule: NA-A-03
     says: The Board may review any case involving an adult with care and support needs.
     cites: "Care Act, section 44"
@@ -667,9 +673,9 @@ reviews:
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together]
       asks:
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       agency-facts:
@@ -697,7 +703,7 @@ reviews:
         stage: Decision
         rule: NA-A-01
         options:
-          adult-review: { name: Safeguarding adults review, counts as: statutory-review }
+          adult-review: { name: Safeguarding adults review, counts as: statutory-review, leads to: adult review }
           none:
             name: No review
             when: { none of: { all of: [{ fact: care-needs }, { fact: working-together }, { fact: abuse, is: [known, suspected] }, { any of: [{ fact: died }, { fact: seriously-harmed }] }] } }
@@ -710,7 +716,7 @@ reviews:
           died: { rule: NA-A-01, newly required: yes }
           seriously-harmed: { rule: NA-A-01, newly required: yes }
           abuse: { rule: NA-A-01, newly required: yes }
-          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-A-01 }
+          reasons: { name: What are the reasons for the decision?, takes: text, means: reasons for the decision, rule: NA-A-01 }
       reviewer-appointed:
         duty: Reviewer appointed
         task: Appoint a reviewer
@@ -877,6 +883,7 @@ reviews:
   domestic-abuse-review:
     name: Domestic abuse related death review
     concept: domestic abuse death review
+    measured by: [decision]
     rule: NA-S-06
     for: [{ fact: died }, { born: born, on: incident-on, from age: 16, words: The person was 16 or over, if not known: yes }]
     otherwise: Refer a child's case for a rapid review. If an adult has not died, refer their case for a safeguarding adults review.
@@ -901,9 +908,9 @@ reviews:
       assumed: This comes from the 2016 guidance. Other agencies can also make a referral.
       facts: [person-name, born, incident-on, died, close-person]
       asks:
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     stages: [Scoping, Decision, Review, Publication]
     steps:
       scoping:
@@ -935,7 +942,7 @@ reviews:
         after: [scoping]
         rule: NA-S-06
         options:
-          full-review: { name: Full review, counts as: statutory-review }
+          full-review: { name: Full review, counts as: statutory-review, leads to: domestic abuse death review }
           none: { name: No full review, counts as: no-further-action }
         if they disagree: not set
         limits:
@@ -948,7 +955,7 @@ reviews:
             of: referral
         asks:
           close-person: { rule: NA-D-01, newly required: yes }
-          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-D-05 }
+          reasons: { name: What are the reasons for the decision?, takes: text, means: reasons for the decision, rule: NA-D-05 }
       home-office-told:
         duty: Home Office notified of the decision
         task: Notify the Home Office of the decision

@@ -1,7 +1,7 @@
 # How framework.yaml and examples.yaml are cut down to what a partnership covers.
 
 # Shown with the offer of this edition to a partnership that began from an earlier one.
-changes: This update brings in corrections to the template that your policy began from. Those who decide on a review now answer its criteria themselves, whatever the referrer said.
+changes: This update brings in corrections to the template that your policy began from. Those who decide on a review now answer its criteria themselves, whatever the referrer said. The policy also says what each case detail is, and which deadline the figures measure.
 
 # A partnership that has removed a part's `review` is offered no new sections of that part.
 parts:
