@@ -1,6 +1,5 @@
 package org.candour.api.policy;
 
-import org.candour.domain.pathway.StepGraph;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +7,12 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.PathwayGraph;
-import org.candour.domain.pathway.PathwayLayout;
 import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.time.WorkingCalendar;
 
 /** The pathways of a version, with the due dates of a case that is referred today. */

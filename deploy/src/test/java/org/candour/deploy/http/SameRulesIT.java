@@ -252,14 +252,16 @@ class SameRulesIT extends AbstractHttpTestCase {
         scrutineer,
         record + "/entries",
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
-RawHttpUser chair = RawHttpUser.signedIn(baseUrl(), "amara-cole");
+    RawHttpUser chair = RawHttpUser.signedIn(baseUrl(), "amara-cole");
     String report = record + "/reviews/review-1/report";
     return List.of(
         new Refusal(
             "report has not been signed off",
             Binds.CURRENT_VERSION,
             () ->
-                chair.post(page(record) + "/reviews/review-1/steps/outcome-to-panel/do", "why", ""), entry(chair,
+                chair.post(page(record) + "/reviews/review-1/steps/outcome-to-panel/do", "why", ""),
+            entry(
+                chair,
                 record,
                 "{'do': 'do-step', 'review': 'review-1', 'step': 'outcome-to-panel'}")),
         new Refusal(

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepBranches;
@@ -61,14 +62,25 @@ public record IdleSettings(ReviewType review, Step step) {
         .filter(link -> !link.outcomes().isEmpty())
         .flatMap(
             link ->
-                review.step(link.step()).stream()
-                    .filter(
-                        gate ->
-                            link.outcomes().stream()
-                                .allMatch(
-                                    outcome -> StepGraph.undoesItself(review, gate, outcome))))
-        .findFirst()
-        .map(gate -> " cannot follow an outcome that makes " + quoted(gate) + " start again");
+                review
+                    .step(link.step())
+                    .flatMap(gate -> ofOutcomes(gate, link.outcomes()))
+                    .stream())
+        .findFirst();
+  }
+
+  private Optional<String> ofOutcomes(Step gate, Set<String> outcomes) {
+    if (gate.isReplaced() && !step.isReplaced()) {
+      return Optional.of(
+          " cannot follow an answer to " + quoted(gate) + ", because no one is asked for it");
+    }
+    if (gate.owner() instanceof Owner.ByAgency) {
+      return Optional.of(
+          " cannot follow one answer to " + quoted(gate) + ", because each agency gives its own");
+    }
+    return outcomes.stream().allMatch(outcome -> StepGraph.undoesItself(review, gate, outcome))
+        ? Optional.of(" cannot follow an outcome that makes " + quoted(gate) + " start again")
+        : Optional.empty();
   }
 
   private Optional<String> ofDeadline(TimeLimit limit) {

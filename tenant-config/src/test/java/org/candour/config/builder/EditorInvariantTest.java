@@ -232,9 +232,7 @@ class EditorInvariantTest {
     for (Step step : cases.review().steps()) {
       for (TimeLimit limit : step.limits()) {
         if (limit.rule().cites().displayText().startsWith("Source of ")) {
-          assertThat(cases.canMiss(step, limit))
-              .as("the deadline of %s can be missed", step.id())
-              .isTrue();
+          cases.miss(step, limit);
         }
       }
     }

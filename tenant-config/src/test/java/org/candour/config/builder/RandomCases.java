@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.example.PlayedReview;
@@ -26,6 +27,7 @@ import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepDeadline;
@@ -58,8 +60,9 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
         .isEmpty();
   }
 
-  /** Returns whether some case misses a limit when its step is left undone. */
-  boolean canMiss(Step step, TimeLimit limit) {
+  /** Asserts that some case misses a limit when its step is left undone. */
+  void miss(Step step, TimeLimit limit) {
+    Set<String> endings = new TreeSet<>();
     List<Step> goals = new ArrayList<>(List.of(step));
     limit.shape().anchors().stream()
         .flatMap(DeadlineAnchor::parts)
@@ -72,13 +75,21 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
           .filter(
               earlier ->
                   goals.stream().anyMatch(goal -> review.from(earlier.id()).contains(goal.id())))
+
+          // An unchanged result would use up a completed action that was added before it.
+          .sorted(
+              Comparator.comparing(
+                  earlier -> earlier.items().isFor(StepItems.ForEach.COMPLETED_ACTION)))
           .forEach(played::giveRiseTo);
-      play(played, goals, step.id(), state -> becomesLate(state, step, limit));
+      String refusal = play(played, goals, step.id(), state -> becomesLate(state, step, limit));
       if (becomesLate(played, step, limit)) {
-        return true;
+        return;
       }
+      endings.add(
+          goals.stream().map(goal -> goal.id() + " " + played.status(goal.id()).state()).toList()
+              + refusal);
     }
-    return false;
+    throw new AssertionError("No case missed the deadline of " + step.id() + ": " + endings);
   }
 
   private static boolean gives(Step step, DeadlineAnchor anchor) {

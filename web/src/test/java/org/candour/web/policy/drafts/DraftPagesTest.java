@@ -329,6 +329,8 @@ class DraftPagesTest {
                     Set.of(),
                     List.of("Notice: 5 → 50 working days"),
                     Optional.empty(),
+                    Optional.empty(),
+                    Set.of(),
                     false)),
             List.of(
                 new ChangeLine(
