@@ -7,7 +7,7 @@
       agency: mkcc
       basis: report
       happened: T-200 10:00
-      facts: { subject: child, subject-name: Ivo Penhale, abuse: known, seriously-harmed: true, threshold-disputed: false, other-threshold-disputed: false }
+      facts: { subject: child, subject-name: Ivo Penhale, abuse: neither, seriously-harmed: true, threshold-disputed: false, other-threshold-disputed: false }
       answers: { reason: An injury. }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-200 10:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [tvp, icb, org-1], basis: report, happened: T-200 11:00 }

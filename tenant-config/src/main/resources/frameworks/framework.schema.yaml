@@ -4403,7 +4403,7 @@ $defs:
         title: Which statutory review does it lead to, if any?
         x-first: true
         description: The kind of statutory review that follows, for comparison with other partnerships.
-        enum: [child practice review, adult review, domestic abuse death review, another statutory review]
+        enum: [child review, adult review, domestic abuse death review, another statutory review]
         examples: [adult review]
       reopens:
         title: Which steps are then repeated?

@@ -513,7 +513,7 @@ reviews:
             closed office days count: yes
             of: council-aware
         options:
-          cspr: { name: Child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
+          cspr: { name: Child safeguarding practice review, counts as: statutory-review, leads to: child review }
           alternative: { name: Alternative review or audit, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set

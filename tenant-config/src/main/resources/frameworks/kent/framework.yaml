@@ -523,7 +523,7 @@ reviews:
             by: day 14
             of: referral
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
+          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
           alternative: { name: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: group-disagreement
@@ -1230,7 +1230,7 @@ reviews:
         stage: Decision
         rule: KE-I-08
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
+          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
           alternative: { name: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set

@@ -1103,7 +1103,7 @@ reviews:
             of: referral
             extension: none
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
+          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
           cle: { name: Collaborative Learning Exercise, counts as: learning-exercise }
           nfa: { name: No further action, counts as: no-further-action }
           learning-complete: { name: The rapid review has captured all the learning, counts as: learning-complete }

@@ -505,7 +505,7 @@ reviews:
         cites: Policy, Referrals
         level: refuse
         options:
-          scr-required: { name: A Serious Case Review is required, counts as: statutory-review, leads to: child practice review }
+          scr-required: { name: A Serious Case Review is required, counts as: statutory-review, leads to: child review }
           other-form: { name: "Not required, but another form of review is recommended", counts as: learning-review }
           not-required: { name: Not required, counts as: no-further-action }
         if they disagree: not set
@@ -527,7 +527,7 @@ reviews:
         level: refuse
         assumed: The Independent Chair's agreement is needed for a Serious Case Review or another form of review. The panel can decide on a Multi-Agency Learning Review itself.
         options:
-          scr: { name: Serious Case Review, counts as: statutory-review, leads to: child practice review }
+          scr: { name: Serious Case Review, counts as: statutory-review, leads to: child review }
           other-form: { name: Review in another form, counts as: learning-review }
           no-scr: { name: No Serious Case Review, counts as: no-further-action }
         if they disagree: not set

@@ -325,7 +325,7 @@ reviews:
         after: [panel-notified]
         rule: NA-C-10
         options:
-          local-review: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child practice review }
+          local-review: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
           other-learning: { name: Alternative learning review, counts as: learning-review }
           none: { name: No further review, counts as: no-further-action }
         if they disagree: not set

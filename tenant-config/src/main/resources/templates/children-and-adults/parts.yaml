@@ -21,11 +21,13 @@ templates:
 
 # A variation applies if every part under `with` is covered, and none under `without`. A later one wins.
 #   remove:  the members to take out of each section: keys, items of a list, or rules. A review's examples go with it.
+#            The section "" is the top level.
 #   set:     other wording, by path.
 #   replace: an id to use in place of another, wherever that is a value.
 variations:
   - without: children
     remove:
+      "": national panel
       documents: [Children Act, Regulations, Working Together, Reporting, Panel]
       national documents: [Children Act, Regulations, Working Together, Reporting, Panel]
       tags: safeguarding-partner

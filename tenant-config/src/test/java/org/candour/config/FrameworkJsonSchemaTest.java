@@ -288,7 +288,9 @@ class FrameworkJsonSchemaTest {
                 assertThat(group.keys())
                     .isNotEmpty()
                     .doesNotHaveDuplicates()
-                    .filteredOn(key -> !known.contains(key))
+
+                    // The unreleased words include values.
+                    .filteredOn(key -> !known.contains(key) && group != KeyGroup.UNRELEASED)
                     .isEmpty());
   }
 

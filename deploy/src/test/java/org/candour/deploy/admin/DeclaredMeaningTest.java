@@ -48,7 +48,7 @@ class DeclaredMeaningTest {
   void which_ends_its_task_and_renames_a_listed_case_once_every_node_can_read_it()
       throws Exception {
     try (InstallationFixture own = InstallationFixture.create()) {
-      PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
+      PolicyEditingFixture office = PolicyEditingFixture.begunEarlier(own, "northshire");
       assertThat(toDeclare(office)).isZero();
       office.approved(
           office.changed(ANN, office.begun(1), "\nfacts:\n", "$0  " + FACT + " }\n"), TODAY);

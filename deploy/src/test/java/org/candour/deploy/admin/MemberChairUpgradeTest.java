@@ -24,7 +24,7 @@ class MemberChairUpgradeTest {
   @ValueSource(strings = {"member: police", "post: business-manager, vice member: police"})
   void waits_for_a_rolling_upgrade_to_finish(String chair) throws Exception {
     try (InstallationFixture own = InstallationFixture.create()) {
-      PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
+      PolicyEditingFixture office = PolicyEditingFixture.begunEarlier(own, "northshire");
       PreviousRelease old = PreviousRelease.beforeVersion1(own.store());
       DraftView draft =
           office.changed(

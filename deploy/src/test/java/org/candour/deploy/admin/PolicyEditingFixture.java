@@ -15,11 +15,13 @@ import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.config.TemplateCatalogue;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -59,13 +61,25 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
 
   /** Opens a partnership from a template, with Ann, Ben and Cat as its business unit. */
   static PolicyEditingFixture begun(InstallationFixture own, String partnership) {
+    return begun(own, partnership, TemplateCatalogue.current("children"));
+  }
+
+  /** The same, from the template of release 1.0.0. */
+  static PolicyEditingFixture begunEarlier(InstallationFixture own, String partnership) {
+    return begun(own, partnership, TemplateCatalogue.edition("children", 1).orElseThrow());
+  }
+
+  private static PolicyEditingFixture begun(
+      InstallationFixture own, String partnership, PolicyText template) {
     PolicyEditingFixture office =
         new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
     LocalDate today = LondonTime.dayOf(TODAY);
     ByteString text =
-        InstallationFixture.TEXTS.begun(
-            "children",
-            new TemplateParameters(office.partnership(), "Northshire", "england-and-wales", today));
+        ByteString.utf8(
+            TemplateCatalogue.filled(
+                template.text(),
+                new TemplateParameters(
+                    office.partnership(), "Northshire", "england-and-wales", today)));
     Framework first = InstallationFixture.TEXTS.framework(text);
     own.store()
         .inTransaction(

@@ -324,6 +324,7 @@ class ReviewUnderWayTest {
     PreviousRelease.beforeVersion1(own.store()).assertBlocks(() -> add(command));
     new PreviousRelease(own.store()).wasProbed(Duration.ZERO); // which can read it
     done(add(command));
+    new PreviousRelease(own.store()).wasProbed(Duration.ofMinutes(2));
   }
 
   @Test

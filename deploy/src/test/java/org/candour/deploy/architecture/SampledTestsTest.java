@@ -24,11 +24,17 @@ class SampledTestsTest {
   private static final Pattern SAMPLES =
       Pattern.compile(
           "\"candour\\.test\\.whole\"|TestScope\\.WHOLE|\\bSample(#|\\.|::)(size|of|partnerships|ends|last|everyTenth)\\b"
-              + "|CasePageFixture(#|\\.|::)sample|EditablePolicyFixtures(#|\\.|::)frameworks");
+              + "|CasePageFixture(#|\\.|::)sample|EditablePolicyFixtures(#|\\.|::)frameworks|\\bPolicy\\.all\\(");
 
   /** The helpers that sample. Their callers are in {@link #SAMPLES}, or are the crawls. */
   private static final Set<String> HELPERS =
-      Set.of("Sample", "TestScope", "CasePageFixture", "EditablePolicyFixtures", "CrawledDemo");
+      Set.of(
+          "Sample",
+          "TestScope",
+          "CasePageFixture",
+          "EditablePolicyFixtures",
+          "CrawledDemo",
+          "Policy");
 
   private static final Pattern CLASS_TAG = Pattern.compile("(?m)^@Tag\\(\"(sampled|long)\"\\)$");
 
@@ -54,7 +60,8 @@ class SampledTestsTest {
 
   /** Most files are ruled out without the pattern, which is slow. */
   private static boolean mentionsSampling(String source) {
-    return Stream.of("ample", "test.whole", "WHOLE", "frameworks").anyMatch(source::contains)
+    return Stream.of("ample", "test.whole", "WHOLE", "frameworks", "Policy.all")
+            .anyMatch(source::contains)
         && SAMPLES.matcher(source).find();
   }
 }

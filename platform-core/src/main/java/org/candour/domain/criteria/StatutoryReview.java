@@ -6,7 +6,7 @@ import java.util.Optional;
  * The statutory review to which an outcome leads. A framework declares it with {@code leads to}.
  */
 public enum StatutoryReview {
-  CHILD("child practice review"),
+  CHILD("child review"),
   ADULT("adult review"),
   DOMESTIC_ABUSE("domestic abuse death review"),
   OTHER("another statutory review");
@@ -23,7 +23,7 @@ public enum StatutoryReview {
 
   /**
    * Returns the concept of the review types with which it is compared. A child's review is compared
-   * under the rapid review that decides on it.
+   * under the type that decides on it.
    */
   public Optional<String> concept() {
     return this == ADULT || this == DOMESTIC_ABUSE ? Optional.of(keyword) : Optional.empty();

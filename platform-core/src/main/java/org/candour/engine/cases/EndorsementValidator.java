@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.domain.journal.DecisionEvent.Agreed;
@@ -7,8 +8,10 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.participants.MemberResponses;
@@ -100,6 +103,7 @@ final class EndorsementValidator {
       result.addViolation(alreadyAnsweredReason(status));
     }
     context.checkTiming(status, result);
+    requireDecision(endorsementGiven.review(), step, context, result);
     context.checkNotBlocked(endorsementGiven.review(), status, endorsementGiven.outcome(), result);
     if (step.outcome(endorsementGiven.outcome()).isEmpty()) {
       String options =
@@ -122,6 +126,26 @@ final class EndorsementValidator {
         DissentValidator.validate(endorsementGiven, result),
         context.assessment().facts(),
         result);
+  }
+
+  /**
+   * A rule that refuses already keeps the order. Under a weaker one, responding first needs a
+   * reason.
+   */
+  private static void requireDecision(
+      String review, Step.Endorsement step, CaseContext context, ValidationResult result) {
+    if (step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0) {
+      context
+          .assessment()
+          .review(review)
+          .flatMap(status -> status.step(step.of()))
+          .filter(decision -> !decision.isDone())
+          .ifPresent(
+              decision ->
+                  result.addNewestRequirement(
+                      StepReader.prerequisiteMissing(step, List.of(decision)),
+                      "Recorded before the decision that it responds to."));
+    }
   }
 
   /** An endorser cannot substitute an option that could not have been decided in this case. */

@@ -16,6 +16,7 @@ import org.candour.config.form.SectionNames;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.pathway.Paper;
 
 /** A step's first time limit and who can extend it, on the step's form. */
 record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPath, String id) {
@@ -432,7 +433,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     String from = "“" + BuilderForm.label(events(), entries.text(type + "-of")) + "”";
     String event =
         switch (chosenStart(entries, type)) {
-          case "referral" -> "the referral";
+          case Paper.REFERRAL -> "the referral";
           case REQUEST -> REQUEST;
           default -> from;
         };

@@ -1,7 +1,9 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlLayout;
@@ -148,15 +150,25 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
     return root().get("documents").children().stream().map(PolicyFormOption::of).toList();
   }
 
-  /** Returns the ids of the facts that say who the subject is. The draft need not be valid. */
-  List<String> factsIdentifyingSubject() {
-    PolicyNode facts = at("facts");
-    return facts.keys().stream()
-        .filter(
-            id ->
-                Meaning.withKeyword(facts.get(id).text("means"))
-                    .orElseGet(() -> GuessedMeanings.ofId(id))
-                    .identifiesSubject())
-        .toList();
+  /**
+   * Returns the ids of the facts that say who the subject is. Of two with one meaning, it prefers
+   * the one that reviews of this category ask for. The draft need not be valid.
+   */
+  List<String> factsIdentifyingSubject(String category) {
+    List<String> preferred =
+        at("reviews").children().stream()
+            .filter(review -> review.get("concept").is(category))
+            .flatMap(review -> review.get("referral").texts("facts").stream())
+            .toList();
+    Map<Meaning, String> chosen = new LinkedHashMap<>();
+    for (PolicyNode fact : at("facts").children()) {
+      Meaning meaning =
+          Meaning.withKeyword(fact.text("means")).orElseGet(() -> GuessedMeanings.ofId(fact.key()));
+      if (meaning.identifiesSubject()) {
+        chosen.merge(
+            meaning, fact.key(), (first, later) -> preferred.contains(later) ? later : first);
+      }
+    }
+    return List.copyOf(chosen.values());
   }
 }

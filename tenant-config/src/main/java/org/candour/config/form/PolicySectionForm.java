@@ -189,7 +189,7 @@ public record PolicySectionForm(
       KeyGroup.BODY_SETTINGS.keys().forEach(key -> now.putIfAbsent(key, "not set"));
     } else if (part.equals("review") && now.get("rule").isText()) {
       PolicyNode referral = now.only(List.of("rule"));
-      List<String> subject = policy.factsIdentifyingSubject();
+      List<String> subject = policy.factsIdentifyingSubject(now.text("concept"));
       if (!subject.isEmpty() && !now.get("matter").is("yes")) {
         referral.put("facts", subject);
       }

@@ -58,7 +58,7 @@ public final class ReviewCopy {
     String rule = PolicyIdGenerator.rule(RuleDefaults.OWN_SERIES, policy.rules());
     PolicyNode referral = PolicyNode.empty();
     referral.put("rule", rule);
-    List<String> facts = policy.factsIdentifyingSubject();
+    List<String> facts = policy.factsIdentifyingSubject(category);
     if (!facts.isEmpty()) {
       referral.put("facts", facts);
     }

@@ -8,6 +8,7 @@ import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
+import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.tree.PolicyNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
@@ -71,6 +72,9 @@ final class TemplateUpdate {
               .ifPresentOrElse(member -> section.put(id, member), () -> section.remove(id));
         }
       }
+    }
+    if (!kept.get("outside").has(narrowed.text(NationalRuleParser.PANEL))) {
+      narrowed.remove(NationalRuleParser.PANEL);
     }
     if (narrowed.has(NATIONAL) && !base.has(NATIONAL)) {
       narrowed.put(

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class ReferenceOptionsTest {
   /** Keys without a form field: the service sets them, or they belong to examples. */
   private static final Set<String> TEXT_ONLY =
-      Set.of("partnership", "version", "in force from", "changes", "examples", "weights");
+      Set.of(
+          "partnership", "version", "in force from", "changes", "examples", "weights", "same as");
 
   @Test
   void everyReferenceInAFrameworkIsOfferedAsAnOption() {

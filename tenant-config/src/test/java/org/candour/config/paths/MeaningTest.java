@@ -344,4 +344,18 @@ class MeaningTest {
           .allMatch(fact -> fact.meaning() == newest.meanings().of(fact.id()));
     }
   }
+
+  @Test
+  void of_a_statutory_outcome_is_queried_until_it_says_which_review_follows() {
+    String policy =
+        policy(FACTS, Fact::declared)
+            + "      decide: { decision: Penderfyniad, who: manager, rule: NS-G-01, if they disagree: not set,"
+            + " options: { ie: { name: Adolygiad, counts as: statutory-review%s }, na: { name: Dim, closes: yes } } }";
+
+    assertThat(ListsCase.read(policy.formatted("")).warnings())
+        .extracting(FrameworkError::kind)
+        .containsExactly(Kind.NO_KIND_OF_REVIEW);
+    assertThat(new PolicyMeanings(parse(policy.formatted(""))).countAmbiguous()).isOne();
+    assertThat(ListsCase.read(policy.formatted(", leads to: adult review")).warnings()).isEmpty();
+  }
 }

@@ -65,7 +65,9 @@ class PathwayLayoutTest {
           .extracting(Step::id)
           .containsExactlyInAnyOrderElementsOf(review.byId().keySet());
       assertThat(review.steps().stream().flatMap(step -> new IdleSettings(review, step).findings()))
-          .isEmpty();
+          .extracting(IdleSettings.Finding::step)
+          .as("only an integration can lead to this step")
+          .isSubsetOf("further-discussion");
     }
   }
 

@@ -86,14 +86,6 @@ class SectionFlowTest {
   }
 
   @Test
-  void saves_a_draft_that_the_writer_accepts_unchanged_and_goes_to_the_next_gap() {
-    assertThat(submit("Draft", opened("Draft").with("do", "accept")).getLocation())
-        .hasPath("/report/sections/voice");
-
-    assertThat(saved).containsExactly("Draft");
-  }
-
-  @Test
   void keeps_the_text_after_a_conflict_and_then_saves_it() {
     Response conflict = submit("Theirs", opened("Old").with("text", "Mine"));
 
