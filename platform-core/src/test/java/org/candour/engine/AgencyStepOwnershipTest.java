@@ -46,7 +46,7 @@ class AgencyStepOwnershipTest {
   void belongs_to_the_asked_agencies_even_if_it_has_no_deadline() {
     CaseScenario asked = askedFor(returns().step());
 
-    assertThat(asked.step("returns").due()).isEmpty();
+    assertThat(asked.step("returns").due()).isNotEmpty().allMatch(due -> due.dueBefore().isEmpty());
     assertThat(asked.by(INSPECTOR).does(PLANNED).step("returns").planned()).isPresent();
     assertThat(CaseScenario.messages(asked.by(HEAD).isRefused(PLANNED)))
         .singleElement()
