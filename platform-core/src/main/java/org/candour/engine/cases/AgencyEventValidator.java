@@ -1,5 +1,7 @@
 package org.candour.engine.cases;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
@@ -7,10 +9,12 @@ import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AgencyRequestValidator;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates requests to agencies. */
@@ -38,6 +42,11 @@ final class AgencyEventValidator {
           .filter(review -> review.steps().stream().noneMatch(AgencyEventValidator::awaitsRequest))
           .flatMap(ReviewStatus::closed)
           .ifPresent(closed -> result.addViolation(closed.reason("Adding agencies")));
+      context
+          .assessment()
+          .review(agenciesNamed.review())
+          .flatMap(AgencyEventValidator::awaitedApproval)
+          .ifPresent(approval -> requireReason(approval, context, result));
     }
     if (!context.isBusinessUnit()) {
       result.addViolation(
@@ -61,6 +70,48 @@ final class AgencyEventValidator {
     return status.state() == StepStatus.State.OPEN
         && status.step().guard().evenWhenClosed()
         && status.step().owner() instanceof Owner.EachInvolvedAgency;
+  }
+
+  /**
+   * Returns an approval that has not been given, and that holds back everything asked of agencies.
+   */
+  private static Optional<Step> awaitedApproval(ReviewStatus review) {
+    ReviewType type = review.type();
+    List<Step> asked =
+        type.steps().stream()
+            .filter(step -> step.owner() instanceof Owner.EachInvolvedAgency)
+            .toList();
+    if (type.isMatter()
+        || asked.isEmpty()
+        || review.statusesOf(asked).stream()
+            .anyMatch(
+                status ->
+                    status.state() == StepStatus.State.OPEN
+                        || status.state() == StepStatus.State.MET)) {
+      return Optional.empty();
+    }
+    return review.steps().stream()
+        .filter(status -> status.step() instanceof Step.Endorsement && !status.isDone())
+        .map(StepStatus::step)
+        .filter(
+            approval -> asked.stream().allMatch(step -> type.precedes(approval.id(), step.id())))
+        .findFirst();
+  }
+
+  /** An agency learns whom the case is about when it is added, before any request goes out. */
+  private static void requireReason(Step approval, CaseContext context, ValidationResult result) {
+    Reason reason =
+        Reason.of(
+            approval.rule().at(Enforcement.REFUSE_UNLESS_REASON),
+            "Agencies that you add will see who the case is about, and “"
+                + approval.name()
+                + "” must come first.");
+    String flag = "Agencies were added before “" + approval.name() + "”.";
+    if (context.proposal().strictness() == Strictness.FULL && !context.reported()) {
+      result.addViolation(reason, flag);
+    } else {
+      result.note(Optional.of(approval.rule()), flag);
+    }
   }
 
   private static void validateAgenciesAsked(

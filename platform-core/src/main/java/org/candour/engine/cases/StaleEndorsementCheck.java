@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
@@ -64,7 +66,14 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
   /** A fact that was unknown at the time does not count as a change. */
   private boolean factsChanged(
       List<KnownEntry> since, Optional<StepStatus> decision, long answered) {
-    Set<String> read = factsRead(decision).collect(Collectors.toSet());
+    Set<String> read = factsRead(decision).collect(Collectors.toCollection(HashSet::new));
+    // A later decision's own answers to the criteria are its judgement, not new information.
+    since.stream()
+        .filter(
+            known ->
+                known.event() instanceof DecisionEvent.DecisionMade
+                    || known.event() instanceof DecisionEvent.DisagreementSettled)
+        .forEach(known -> read.removeAll(known.event().answers().keySet()));
     if (read.isEmpty() || since.stream().allMatch(k -> k.event().answers().isEmpty())) {
       return false;
     }

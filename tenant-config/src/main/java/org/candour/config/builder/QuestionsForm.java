@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.config.builder.Entries.RowKey;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
@@ -32,15 +33,6 @@ final class QuestionsForm extends BuilderForm {
   private static final String DETAIL = "detail";
   private static final String CHOICE = "one of";
   private static final String GROUP = "repeats";
-
-  private static final List<PolicyFormOption> MEANINGS =
-      Meaning.declarable().stream()
-          .filter(meaning -> !meaning.needsFact() && !meaning.needsList())
-          .map(
-              meaning ->
-                  new PolicyFormOption(
-                      meaning.keyword(), Sentence.capitalise(meaning.keyword()), ""))
-          .toList();
 
   private final PolicyPath path;
   private final PolicyNode form;
@@ -154,6 +146,17 @@ final class QuestionsForm extends BuilderForm {
     return types;
   }
 
+  /** A new question on a referral can be about the subject, and then becomes a case detail. */
+  private List<PolicyFormOption> meanings(RowKey row) {
+    return Meaning.declarable().stream()
+        .filter(meaning -> !meaning.needsList())
+        .filter(meaning -> !meaning.needsFact() || (row.isNew() && asksForDetails()))
+        .map(
+            meaning ->
+                new PolicyFormOption(meaning.keyword(), Sentence.capitalise(meaning.keyword()), ""))
+        .toList();
+  }
+
   private List<RowKey> rows(Entries entries) {
     return entries.rows(LIST, questions(), questions().isEmpty() ? 5 : 3);
   }
@@ -174,7 +177,7 @@ final class QuestionsForm extends BuilderForm {
         inputs.add(FormField.text(row.field("name"), "Question"));
         inputs.add(FormField.select(row.field("type"), "Type of answer", types()));
         inputs.add(
-            FormField.select(row.field("means"), "What kind of information is this?", MEANINGS)
+            FormField.select(row.field("means"), "What kind of information is this?", meanings(row))
                 .withHint(
                     "Needed for text, a name or a date. Anything that can identify someone, such as a relative or an informant, is looked for before anything is published."));
         inputs.add(FormField.text(row.field("hint"), "Hint (optional)"));
@@ -249,9 +252,17 @@ final class QuestionsForm extends BuilderForm {
       } else if (!entries.isBlank(row, "name", "hint", "answers")) {
         String name = entries.name(row.field("name"), "Enter the question", names);
         names.add(name);
-        String id =
-            row.isNew() ? document.add(path.child("asks"), name, PolicyNode.empty()) : row.id();
-        applyQuestion(entries, document, row, changed.open("asks").open(id));
+        if (row.isNew()
+            && Meaning.withKeyword(entries.text(row.field("means")))
+                .filter(Meaning::needsFact)
+                .isPresent()) {
+          addDetail(entries, document, row, name);
+        } else {
+          String id =
+              row.isNew() ? document.add(path.child("asks"), name, PolicyNode.empty()) : row.id();
+          applyQuestion(entries, row, changed.open("asks").open(id));
+          applyRequired(entries, document, row, changed.open("asks").open(id), name);
+        }
       }
     }
     move(entries, changed.get("asks"));
@@ -308,8 +319,18 @@ final class QuestionsForm extends BuilderForm {
     }
   }
 
-  private void applyQuestion(
-      Entries entries, PolicyDocument document, RowKey row, PolicyNode question) {
+  private void addDetail(Entries entries, PolicyDocument document, RowKey row, String name) {
+    PolicyPath facts = PolicyPath.of("facts");
+    String id = document.add(facts, name, PolicyNode.empty());
+    applyQuestion(entries, row, document.open(facts).open(id));
+    PolicyNode referral = document.open(path);
+    referral.set("facts", Stream.concat(referral.texts("facts").stream(), Stream.of(id)).toList());
+    if (entries.ticked(row.field("required"))) {
+      require(policy, entries, document, referral.open("asks").open(id), name);
+    }
+  }
+
+  private void applyQuestion(Entries entries, RowKey row, PolicyNode question) {
     String name = entries.text(row.field("name"));
     if (entries.changed(row.field("name"))) {
       PolicyDocument.reword(
@@ -339,7 +360,9 @@ final class QuestionsForm extends BuilderForm {
     FieldKind kind = KeywordSet.STANDALONE_KINDS.meanings().getOrDefault(type, FieldKind.CHOICE);
     if (!question.has("means") && (row.isNew() || entries.changed(row.field("means")))) {
       if (kind.mayIdentify()) {
-        entries.reject(row.field("means"), "Select the kind of information, or “Something else”");
+        entries.reject(
+            row.field("means"),
+            "Select the kind of information for “" + name + "”, or “Something else”");
       } else {
         question.set("means", Meaning.OTHER.keyword());
       }
@@ -348,9 +371,9 @@ final class QuestionsForm extends BuilderForm {
         .filter(meaning -> !question.has(GROUP) && !kind.is(meaning.shape()))
         .isPresent()) {
       entries.reject(
-          row.field("means"), "Select a kind of information that suits the type of answer");
+          row.field("means"),
+          "Select a kind of information that suits the type of answer to “" + name + "”");
     }
-    applyRequired(entries, document, row, question, name);
   }
 
   /** An answer keeps its id if its wording is unchanged or it is reworded in the same position. */

@@ -42,4 +42,21 @@ record ExampleAction(
   ExampleAction preparation() {
     return new ExampleAction(location, at, by, Optional.empty(), Optional.empty(), review, command);
   }
+
+  /**
+   * Agencies are often involved early only to set the scene, for which a user would give a reason.
+   */
+  ExampleAction asSetup() {
+    return command instanceof ExampleCommand.Involve && why.isEmpty()
+        ? new ExampleAction(
+            location,
+            at,
+            by,
+            happened,
+            Optional.of("To set up the example."),
+            review,
+            command,
+            officeClosed)
+        : this;
+  }
 }

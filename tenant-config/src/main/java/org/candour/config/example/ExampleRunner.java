@@ -62,7 +62,7 @@ public final class ExampleRunner {
       Example whole = examples.withInheritedActions(example, new LinkedHashSet<>());
       Checkpoint given = begin(whole);
       for (ExampleAction action : whole.given()) {
-        given = given.then(whole, action);
+        given = given.then(whole, action.asSetup());
         if (!given.reply().refused().isEmpty()) {
           return refused(example, given.reply(), action);
         }

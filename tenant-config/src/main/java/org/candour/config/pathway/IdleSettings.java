@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -14,6 +15,7 @@ import org.candour.domain.pathway.StepBranches;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
+import org.candour.engine.progress.ReviewOutcome;
 
 /**
  * Finds the prerequisites and deadlines of a step that are valid but can have no effect. The step's
@@ -58,6 +60,10 @@ public record IdleSettings(ReviewType review, Step step) {
     if (StepBranches.in(review).of(step.id()).containsValue(Set.of())) {
       return Optional.of(" cannot follow different outcomes of one step");
     }
+    Optional<String> goesOn = goesOnAfterNoAction();
+    if (goesOn.isPresent()) {
+      return goesOn;
+    }
     return step.guard().after().stream()
         .filter(link -> !link.outcomes().isEmpty())
         .flatMap(
@@ -81,6 +87,35 @@ public record IdleSettings(ReviewType review, Step step) {
     return outcomes.stream().allMatch(outcome -> StepGraph.undoesItself(review, gate, outcome))
         ? Optional.of(" cannot follow an outcome that makes " + quoted(gate) + " start again")
         : Optional.empty();
+  }
+
+  /** A case that is screened out must not still be waiting for the decision on a review. */
+  private Optional<String> goesOnAfterNoAction() {
+    if (!(step instanceof Step.Decision decision) || decision.recommends()) {
+      return Optional.empty();
+    }
+    List<Step.Decision> later =
+        ReviewOutcome.mainDecisions(review).stream()
+            .filter(
+                main -> review.precedes(step.id(), main.id()) && main.guard().onlyWhen().isEmpty())
+            .toList();
+    return decision.options().stream()
+        .filter(
+            option ->
+                option.concepts().contains("no-further-action")
+                    && option.effect().equals(OutcomeEffect.none()))
+        .flatMap(
+            option ->
+                later.stream()
+                    .filter(main -> UnreachableSteps.follows(review, main, step, option.id()))
+                    .map(
+                        main ->
+                            " would go on to "
+                                + quoted(main)
+                                + " after “"
+                                + option.label()
+                                + "”. Select “The review ends” for that option, or another kind of outcome"))
+        .findFirst();
   }
 
   private Optional<String> ofDeadline(TimeLimit limit) {

@@ -138,6 +138,42 @@ class BuilderFormTest {
     assertThat(UnreachableSteps.in(author.review())).isEmpty();
   }
 
+  @Test
+  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision() {
+    assertThat(
+            author.errors(
+                STEPS,
+                "name: Triage",
+                "kind: decision",
+                MANAGER,
+                "before: decision",
+                "new-option.1.name: Proceed",
+                "new-option.2.name: Stop",
+                "new-option.2.category: no-further-action"))
+        .singleElement()
+        .asString()
+        .contains("after “Stop”. Select “The review ends”");
+  }
+
+  @Test
+  void a_referral_question_about_the_subject_becomes_a_case_detail_unless_it_repeats_one() {
+    String question = "new-question.1.name: Previous names";
+    assertThat(author.errors(ASKS, question, "new-question.1.means: name of the subject"))
+        .singleElement()
+        .asString()
+        .contains("both are “name of the subject”");
+
+    author.save(
+        ASKS,
+        question,
+        "new-question.1.means: other names of the subject",
+        "new-question.1.required: yes");
+
+    assertThat(author.review().referral().facts()).contains("previous-names");
+    assertThat(author.framework().meanings().of("previous-names"))
+        .isEqualTo(Meaning.SUBJECT_OTHER_NAMES);
+  }
+
   private void addTriage() {
     author.save(
         STEPS,
@@ -444,7 +480,7 @@ class BuilderFormTest {
         .startsWith("new-question.1.means");
     assertThat(author.errors(ASKS, question, means, "new-question.1.type: date"))
         .containsExactly(
-            "new-question.1.means: Select a kind of information that suits the type of answer");
+            "new-question.1.means: Select a kind of information that suits the type of answer to “Pwy sy'n poeni?”");
     author.save(ASKS, question, means, "new-question.1.type: short text");
 
     assertThat(author.framework().field("pwy-syn-poeni").orElseThrow().means())

@@ -77,10 +77,11 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
       return Phase.COMPLETED;
     }
     boolean initial =
-        progress
-            .clock()
-            .map(clock -> clock.unit() != StatutoryClock.Unit.MONTH)
-            .orElse(progress.outcome().isEmpty());
+        (progress.outcome().isEmpty() && !ReviewOutcome.mainDecisions(review.type()).isEmpty())
+            || progress
+                .clock()
+                .map(clock -> clock.unit() != StatutoryClock.Unit.MONTH)
+                .orElse(progress.outcome().isEmpty());
     return initial ? Phase.INITIAL : Phase.FOLLOW_UP;
   }
 

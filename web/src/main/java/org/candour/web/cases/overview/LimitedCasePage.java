@@ -144,18 +144,8 @@ public record LimitedCasePage(
   }
 
   private static String purpose(ReturnView request) {
-    CaseView view = request.inCase();
-    String activity =
-        view.assessment()
-            .review(request.locator().review())
-            .map(review -> review.type().name())
-            .filter(name -> name.matches("(?i).*\\breview( \\(.*\\))?"))
-            .map(name -> (name.matches("(?i)[aeiou].*") ? "holding an " : "holding a ") + name)
-            .orElse("reviewing this case");
-    return view.caller().framework().name()
-        + " is "
-        + activity
-        + " to learn from what happened, not to apportion blame.";
+    return request.inCase().caller().framework().name()
+        + " is looking into this case to learn from what happened, not to apportion blame.";
   }
 
   private static Optional<Person> subject(SubjectView each, CaseView view) {

@@ -12,6 +12,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.reports.SendingRule;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.common.Link;
@@ -76,6 +77,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
             .flatMap(report -> report.sentAt().stream())
             .flatMap(id -> review.step(id).stream())
             .anyMatch(step -> step.met().isPresent() && !step.doneOutside())
+        && !SendingRule.isMet(review, view.history())
         && ReportSummary.of(view, review).filter(report -> !report.signedOff()).isPresent();
   }
 
