@@ -100,7 +100,7 @@ class ApiIT {
     team.get("/partnerships", "Partnerships");
     team.get(MK, "Desk");
     team.get(MK + "/frameworks", "FrameworkVersions");
-    JsonNode framework = team.get(MK + "/frameworks/5", "Framework").body();
+    JsonNode framework = team.get(MK + "/frameworks/6", "Framework").body();
     assertTrue(framework.path("text").asText().contains("partnership: mk-together"));
     assertTrue(team.get(MK + "/work", "Work").body().path("due").size() > 0);
     team.get(MK + "/work?mine=true&page=1", "Work");
@@ -367,16 +367,16 @@ class ApiIT {
 
   @Test
   void a_policy_is_answered_in_plain_words_as_data_and_as_text() {
-    JsonNode policy = team.get(MK + "/frameworks/5/policy", "Policy").body();
+    JsonNode policy = team.get(MK + "/frameworks/6/policy", "Policy").body();
     assertEquals("MK Together", policy.path("partnership").asText());
     String text =
-        team.send(team.request(MK + "/frameworks/5/policy").header("Accept", "text/markdown").GET())
+        team.send(team.request(MK + "/frameworks/6/policy").header("Accept", "text/markdown").GET())
             .expectStatus(200)
             .whole()
             .body();
     assertTrue(text.contains("**MK-H-06**"), text);
     team.get(MK + "/frameworks/99/policy").expectStatus(404);
-    team.get(DUDLEY + "/frameworks/5/policy").expectStatus(404);
+    team.get(DUDLEY + "/frameworks/6/policy").expectStatus(404);
   }
 
   @Test
@@ -391,7 +391,7 @@ class ApiIT {
   @Test
   void a_framework_and_its_examples_are_tried_and_nothing_is_stored() {
     JsonNode before = team.get(MK + "/frameworks", "FrameworkVersions").body();
-    String text = team.get(MK + "/frameworks/5", "Framework").body().path("text").asText();
+    String text = team.get(MK + "/frameworks/6", "Framework").body().path("text").asText();
     String example =
         """
 
@@ -406,7 +406,7 @@ class ApiIT {
     JsonNode sound = tried("/frameworks/trial", text + example.formatted("no"));
     assertTrue(sound.path("sound").asBoolean(), sound::toString);
     JsonNode red =
-        tried("/frameworks/5/trial", "partnership: mk-together" + example.formatted("yes"));
+        tried("/frameworks/6/trial", "partnership: mk-together" + example.formatted("yes"));
     assertFalse(red.path("sound").asBoolean());
     assertEquals(
         "Test MK-E-01: expected “yes”, but it is “no”.",
@@ -421,7 +421,7 @@ class ApiIT {
     assertTrue(
         late.path("warnings").findValuesAsText("path").contains("to be reviewed by"),
         late::toString);
-    for (String trialPath : java.util.List.of("/frameworks/trial", "/frameworks/5/trial")) {
+    for (String trialPath : java.util.List.of("/frameworks/trial", "/frameworks/6/trial")) {
       JsonNode others =
           tried(
               trialPath,
@@ -458,7 +458,7 @@ class ApiIT {
   @Test
   void an_externally_stored_policy_is_dry_run_and_proposed_without_a_draft() {
     JsonNode drafts = team.get(MK + "/drafts", "Drafts").body();
-    String text = team.get(MK + "/frameworks/5", "Framework").body().path("text").asText();
+    String text = team.get(MK + "/frameworks/6", "Framework").body().path("text").asText();
     String trial = MK + "/frameworks/trial/cases";
     JsonNode begun = team.postYaml(trial, text).expectStatus(202).body();
     assertEquals(begun.path("sha256"), team.get(trial, "RunningCases").body().path("sha256"));

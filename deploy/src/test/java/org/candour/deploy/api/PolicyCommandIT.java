@@ -49,7 +49,7 @@ class PolicyCommandIT {
     token = door.token(new DemoSignInClient.Person("stockport", "fiona-grant"));
     fiona = client(token);
     ben = client(door.token(new DemoSignInClient.Person("stockport", "ben-yardley")));
-    text = fiona.get(OURS + "/frameworks/5").expectStatus(200).body().path("text").asText();
+    text = fiona.get(OURS + "/frameworks/6").expectStatus(200).body().path("text").asText();
   }
 
   private TestApiClient client(String with) {
@@ -75,7 +75,7 @@ class PolicyCommandIT {
   @Test
   void is_validated_compared_and_its_examples_are_run_without_a_service() throws Exception {
     String policy = file("framework.yaml", text);
-    file("examples.yaml", BundledFrameworks.examplesText(new PartnershipId("stockport"), 5));
+    file("examples.yaml", BundledFrameworks.examplesText(new PartnershipId("stockport"), 6));
     policy(0, "No errors in " + policy, "check", policy);
     policy(0, " examples pass.", "examples", policy);
     String other = file("other.yaml", text.replaceFirst("(\n  referral: Form) A", "$1 B"));
@@ -90,7 +90,7 @@ class PolicyCommandIT {
     String day = "2098-05-01";
     policy(
         1,
-        "This text is the same as version 5. Make a change first.",
+        "This text is the same as version 6. Make a change first.",
         "propose",
         same,
         "--from",
