@@ -1703,6 +1703,7 @@ reviews:
   case-file-audit:
     name: Multi-Agency Case File Audit
     concept: audit
+    measured by: [plan-agreed]
     rule: DU-G-11
     says: An audit starts with its scope and audit tool, followed by agency returns and a learning event. The findings are reported, ratified and shared with the Executive, an action plan is agreed and the learning is added to the website.
     cites: Framework, Multi Agency Case File Audits

@@ -2,6 +2,7 @@ package org.candour.engine.progress;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
@@ -61,7 +62,8 @@ public record ReviewOutcome(
 
   /**
    * Returns the decisions on what follows a referral: those whose options all say what they count
-   * as, or else the first decision that every case needs. A recommendation is not one.
+   * as, or else the one that measures the review, or else the first decision that every case needs.
+   * A recommendation is not one.
    */
   public static List<Step.Decision> mainDecisions(ReviewType type) {
     List<Step.Decision> decisions =
@@ -74,11 +76,13 @@ public record ReviewOutcome(
         decisions.stream()
             .filter(decision -> decision.options().stream().noneMatch(o -> o.concepts().isEmpty()))
             .toList();
-    return classified.isEmpty()
-        ? decisions.stream()
-            .filter(decision -> decision.guard().onlyWhen().isEmpty())
-            .limit(1)
-            .toList()
-        : classified;
+    if (!classified.isEmpty()) {
+      return classified;
+    }
+    return Stream.concat(
+            decisions.stream().filter(decision -> type.measuredBy().contains(decision.id())),
+            decisions.stream().filter(decision -> decision.guard().onlyWhen().isEmpty()))
+        .limit(1)
+        .toList();
   }
 }
