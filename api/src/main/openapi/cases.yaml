@@ -1000,7 +1000,7 @@ paths:
         - { name: review, in: query, description: "The review of the step that the file belongs to. Omit for a file on the case as a whole.", schema: { type: string } }
         - { name: step, in: query, description: "The step that the file belongs to, or `referral`.", schema: { type: string } }
         - { name: agency, in: query, description: "The agency, for a step that each involved agency answers.", schema: { type: string } }
-        - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version.", schema: { type: string } }
+        - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version. At a step that sends the review's report, `outside_report` declares that it is the report, approved outside Candour.", schema: { type: string } }
         - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/matchReason"
@@ -2735,6 +2735,7 @@ components:
       description: |
         Records one member's agreement to a body's endorsement, extension or settlement of a disagreement. It takes
         effect once as many members have agreed as the body's rule requires. Requires `If-Match`.
+        `decide` is for a decision that the framework marks `without a meeting`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -2743,7 +2744,7 @@ components:
             do: { type: string, enum: [agree] }
             review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
-            act: { type: string, enum: [endorse, extend, settle] }
+            act: { type: string, enum: [endorse, extend, settle, decide] }
             to: { type: string, maxLength: 200, description: "The outcome, the option, or the rule of the limit to extend." }
             until: { $ref: "#/components/schemas/GivenDay" }
             reason: { type: string, maxLength: 20000, description: The reason for the extension. }

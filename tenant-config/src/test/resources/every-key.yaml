@@ -13,6 +13,7 @@ tags: { local-authority: the council, police: the police, business-unit: the bus
 national documents: [Handbook]
 national rules: [WS-A-01]
 departures: { WS-A-01: The guidance changed. }
+departures cover: { WS-A-01: 5d41402a 7b52009b }
 agencies:
   council: { name: Westshire Council, is: [local-authority], follows: Old Council, took over: { borough: Westshire Borough } }
   force: { name: Westshire Constabulary, is: police }
@@ -253,7 +254,8 @@ reviews:
           none: Nothing
         if they disagree: up
         recommends: no
-        takes a reason: [{ rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], when: { fact: harmed }, held: online }]
+        without a meeting: no
+        takes a reason: [{ rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], when: { fact: harmed }, held: online, unless heard: notify }]
         business: financial
         business when: { fact: cost, at least: 10 }
       agree:

@@ -72,13 +72,16 @@ x-key-groups:
   # Skipped when a national rule is compared: they are presentation, or are compared on the parsed step.
   neutral: [guidance, name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, milestone,
     concept, counts as, otherwise, report, register, columns, reference prefix, reminders, notice says, template,
-    prefill, means, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
+    prefill, means, yes if, leads to, measured by, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
   # Adding one relaxes a rule.
-  relaxing: [replaced by, done with, when, for, unless answered, needed until, only who answered, until, closes]
+  relaxing: [replaced by, done with, same as, when, for, unless answered, needed until, only who answered, until, closes]
   # Lists that are stricter for being longer.
   cumulative lists: [tells, facts, each of, not if]
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
+  # The previous release cannot parse a policy that has one, as a key or as a value.
+  unreleased: [means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
+    unless heard, departures cover, sign off]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -134,6 +137,13 @@ $defs:
         description: The rules in the partnership's own documents that repeat the law or national guidance.
         $ref: '#/$defs/texts'
         examples: ['[NS-H-01]']
+      national panel:
+        title: Which external organisation is the national Panel?
+        x-names: [outside]
+        x-first: true
+        description: The Child Safeguarding Practice Review Panel. Notifying it of an incident starts the national deadline for the report.
+        $ref: '#/$defs/text'
+        examples: [national-panel]
       departures:
         title: Reasons for changing national rules
         description: The reason for weakening or removing each national rule, by rule id. The editor asks for it.
@@ -141,6 +151,13 @@ $defs:
         additionalProperties:
           $ref: '#/$defs/text'
         examples: ['{ NS-H-01: The guidance changed in June. }']
+      departures cover:
+        title: Changes that those reasons were given for
+        description: Fingerprints of each reason and its changes, by rule id. The editor writes them, and asks again if the rule is weakened further.
+        type: object
+        additionalProperties:
+          $ref: '#/$defs/text'
+        examples: ['{ NS-H-01: 5d41402a 7b52009b }']
       changes approved by:
         title: Who approves changes to this policy?
         x-names: [posts]
@@ -657,7 +674,9 @@ $defs:
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
-          account of what happened, how people are being kept safe, parallel proceedings, name of someone in the case,
+          account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
+          reasons for the decision, family and household, relationship to the subject, whether a relative is living,
+          whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
           reference number of someone in the case, name of a school or care setting, something else]
         examples: [name of someone in the case]
@@ -770,7 +789,9 @@ $defs:
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
-          account of what happened, how people are being kept safe, parallel proceedings, name of someone in the case,
+          account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
+          reasons for the decision, family and household, relationship to the subject, whether a relative is living,
+          whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
           reference number of someone in the case, name of a school or care setting, something else]
         examples: [name of someone in the case]
@@ -827,6 +848,12 @@ $defs:
         description: What happened on the date that the fact holds.
         $ref: '#/$defs/text'
         examples: [the council became aware]
+      yes if:
+        title: Which of its answers count as yes?
+        x-names: [its answers]
+        description: For coded answers that say whether the subject died or was seriously harmed, those that count as yes.
+        $ref: '#/$defs/texts'
+        examples: [death]
       stays yes:
         title: Once it is yes, can only a correction undo it?
         description: Whether a later form is refused if it replaces a yes. Use it for something that has happened, such as a
@@ -942,7 +969,7 @@ $defs:
       newly required:
         title: Can older integrations leave it out?
         description: Whether a client of an API version before 2026-12-26 may leave this question unanswered. The record then
-          flags the gap. The default is no.
+          flags the gap. For a fact that a decision asks, so may a client of any version before 2026-12-31. The default is no.
         $ref: '#/$defs/yes or no'
         examples: ['yes']
       signs off:
@@ -2893,6 +2920,14 @@ $defs:
         description: Its category in terms that all partnerships share.
         $ref: '#/$defs/text'
         examples: [rapid review]
+      measured by:
+        title: Which step’s deadline says whether a case was on time?
+        x-names: [steps]
+        x-first: true
+        x-hint: Overview and the reports use it. If you select no step, it is the deadline for the decision.
+        description: The steps whose deadline the figures measure. The default is the decision.
+        $ref: '#/$defs/texts'
+        examples: ['[decision]']
       for:
         title: Which cases is it for?
         x-first: true
@@ -3160,9 +3195,9 @@ $defs:
               examples: ['yes']
             of:
               title: Counted from what?
-              x-names: [referral, dates, steps, planned, meetings]
+              x-names: [referral, request, dates, steps, planned, meetings]
               x-first: true
-              description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and a step, “next
+              description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step, “next
                 meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the first or last
                 of several.'
               $ref: '#/$defs/event'
@@ -3196,9 +3231,9 @@ $defs:
             examples: ['yes']
           of:
             title: Counted from what?
-            x-names: [referral, dates, steps, planned, meetings]
+            x-names: [referral, request, dates, steps, planned, meetings]
             x-first: true
-            description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and a step, “next
+            description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step, “next
               meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the first or last
               of several.'
             $ref: '#/$defs/event'
@@ -3244,7 +3279,7 @@ $defs:
       properties:
         first of:
           title: Whichever of these is first
-          x-names: [referral, dates, steps, planned, meetings]
+          x-names: [referral, request, dates, steps, planned, meetings]
           x-first: true
           x-kind: The first of them
           description: Whichever happens first.
@@ -3259,7 +3294,7 @@ $defs:
       properties:
         last of:
           title: Whichever of these is last
-          x-names: [referral, dates, steps, planned, meetings]
+          x-names: [referral, request, dates, steps, planned, meetings]
           x-first: true
           x-kind: The last of them
           description: Whichever happens last, once all have.
@@ -3329,9 +3364,9 @@ $defs:
                   examples: [month, quarter, 18 months]
                 of:
                   title: Counted from what?
-                  x-names: [referral, dates, steps, planned, meetings]
+                  x-names: [referral, request, dates, steps, planned, meetings]
                   x-first: true
-                  description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and a step,
+                  description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step,
                     “next meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the
                     first or last of several.'
                   $ref: '#/$defs/event'
@@ -3404,9 +3439,9 @@ $defs:
                           examples: [7 and 13 working days]
                         of:
                           title: Counted from what?
-                          x-names: [referral, dates, steps, planned, meetings]
+                          x-names: [referral, request, dates, steps, planned, meetings]
                           x-first: true
-                          description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned” and
+                          description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and
                             a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar of”
                             a body, or the first or last of several.'
                           $ref: '#/$defs/event'
@@ -3454,9 +3489,9 @@ $defs:
                               examples: [5 working days]
                             of:
                               title: Counted from what?
-                              x-names: [referral, dates, steps, planned, meetings]
+                              x-names: [referral, request, dates, steps, planned, meetings]
                               x-first: true
-                              description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned”
+                              description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned”
                                 and a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar
                                 of” a body, or the first or last of several.'
                               $ref: '#/$defs/event'
@@ -3487,9 +3522,9 @@ $defs:
                                 examples: ['yes']
                               of:
                                 title: Counted from what?
-                                x-names: [referral, dates, steps, planned, meetings]
+                                x-names: [referral, request, dates, steps, planned, meetings]
                                 x-first: true
-                                description: 'What it is counted from: “referral”, a fact that holds a date, a step, “planned”
+                                description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned”
                                   and a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar
                                   of” a body, or the first or last of several.'
                                 $ref: '#/$defs/event'
@@ -3858,6 +3893,11 @@ $defs:
                 - const: not set
                 - $ref: '#/$defs/text'
               examples: [not set]
+            without a meeting:
+              title: Are the members asked to respond without a meeting?
+              description: Whether each member of the group is asked for a response, in place of a meeting. The default is no.
+              $ref: '#/$defs/yes or no'
+              examples: ['yes']
             recommends:
               title: Is it only a recommendation?
               description: Whether it is only a recommendation. The default is no.
@@ -3904,6 +3944,11 @@ $defs:
                 additionalProperties:
                   $ref: '#/$defs/outcome'
                 examples: ['{ agrees: { name: Agrees, then: goes on } }']
+              without a meeting:
+                title: Are the members asked to respond without a meeting?
+                description: Whether each member of the group is asked for a response, in place of a meeting. The default is no.
+                $ref: '#/$defs/yes or no'
+                examples: ['yes']
               silence means:
                 title: What happens if there is no response?
                 x-first: true
@@ -3998,6 +4043,10 @@ $defs:
                   to be recorded separately.
                 $ref: '#/$defs/text'
                 examples: [returns]
+              same as:
+                description: The case duty that has taken its place. This duty is no longer a task, and an entry for either completes both.
+                $ref: '#/$defs/text'
+                examples: [notification]
               done with:
                 title: Which other step completes it?
                 x-names: [steps]
@@ -4350,6 +4399,12 @@ $defs:
         description: Its category in terms that all partnerships share.
         $ref: '#/$defs/texts'
         examples: [no-further-action]
+      leads to:
+        title: Which statutory review does it lead to, if any?
+        x-first: true
+        description: The kind of statutory review that follows, for comparison with other partnerships.
+        enum: [child review, adult review, domestic abuse death review, another statutory review]
+        examples: [adult review]
       reopens:
         title: Which steps are then repeated?
         x-names: [steps]
@@ -5199,6 +5254,12 @@ $defs:
           any type.
         enum: [in person, online]
         examples: [online]
+      unless heard:
+        title: Which step makes a reason unnecessary?
+        x-names: [steps]
+        description: No reason is needed if this step is completed, or its owner attends the meeting.
+        $ref: '#/$defs/text'
+        examples: [scrutineer-view]
     required: [rule]
     allOf:
       - $ref: '#/$defs/rule keys'
@@ -5270,6 +5331,11 @@ $defs:
         description: The steps that record sending the report. Their pages link to it.
         $ref: '#/$defs/texts'
         examples: ['[outcome-sent]']
+      key events in:
+        title: Which section lists the key events?
+        description: The id of the section that lists the chronology's key events. The default is the one that shows the agencies.
+        $ref: '#/$defs/text'
+        examples: [what-happened]
       signed off by:
         title: Who signs it off?
         x-names: [posts, chairs]
@@ -5642,7 +5708,23 @@ $defs:
               $ref: '#/$defs/text'
               examples: [report]
         else:
-          $ref: '#/$defs/commissioning deed'
+          $ref: '#/$defs/report deed'
+
+  report deed:
+    if:
+      required: [sign off]
+    then:
+      properties:
+        sign off:
+          description: The review's report is written and signed off.
+          $ref: '#/$defs/text'
+          examples: [the report]
+        without:
+          description: The report's questions that are left unanswered.
+          $ref: '#/$defs/texts'
+          examples: [learning]
+    else:
+      $ref: '#/$defs/commissioning deed'
 
   commissioning deed:
     if:

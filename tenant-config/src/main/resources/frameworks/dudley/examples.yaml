@@ -165,6 +165,7 @@ examples:
     name: Scoping requests go out on the second working day, and returns are due five working days later
     rules: [DU-H-02, DU-H-03, DU-A-09, DU-D-03]
     from: child-referred
+    given: [{ involve: [housing] }]
     when: { at: 2026-03-04, do: scoping-sent }
     then:
       due: { DU-H-03: 2026-03-11 }
@@ -301,6 +302,26 @@ examples:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: [reasons, facts-reviewed, immediate-action, improvement-potential, template-agreed] }, then: { steps: { rapid-review: met } } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-danger }, then: { refused: [DU-E-10] } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes, reasons: The criteria are met. } } }
+
+  report-holds-the-record:
+    name: The report is not sent until it gives the facts, the immediate action and the potential for improvement
+    rules: [DU-G-03]
+    from: meeting-day
+    given: [{ reach: template-to-panel }]
+    rows:
+      - { when: { sign off: the report, without: facts-reviewed }, then: { refused: [DU-G-03] } }
+      - { when: { sign off: the report, without: immediate-action }, then: { refused: [DU-G-03] } }
+      - { when: { sign off: the report, without: improvement-potential }, then: { refused: [DU-G-03] } }
+      - { when: { do: template-to-panel, without: the report }, then: { refused: [input], says: has not been signed off } }
+      - { when: { sign off: the report } }
+
+  no-reviewer-before-the-panel-answers:
+    name: A reviewer cannot be commissioned before the national Panel has answered
+    rules: [DU-I-02]
+    from: meeting-day
+    given: [{ reach: national-panel, taking: { rapid-review: cspr } }]
+    when: { do: reviewer-commissioned }
+    then: { refused: [DU-I-02], says: comes first }
 
   for-the-national-panel:
     name: An integration can still answer, with the decision, the questions that are left to the report
@@ -536,7 +557,7 @@ examples:
     when: { at: 2026-03-02, by: mental-health, refer: safeguarding-adult-review }
     then:
       marked: { note: none }
-      due: { DU-H-08: 2026-04-27, DU-H-09: not running, DU-H-10: not running }
+      due: { DU-H-08: "2026-04-13, 2026-04-27", DU-H-09: not running, DU-H-10: not running }
       steps: { screening: open, panel-chair-screening: waits, scoping-sign-off: waits, scoping-sent: waits, scoping-returned: waits, sar-recommendation: waits, sar-decision: waits }
 
   the-public-goes-to-the-worker:
@@ -667,7 +688,7 @@ examples:
     name: Scoping is requested on Monday 9 March
     rules: [DU-H-09]
     from: adult-referred
-    given: [{ at: 2026-03-09, reach: scoping-sent }]
+    given: [{ at: 2026-03-09, reach: scoping-sent }, { involve: [housing] }]
     when: { do: scoping-sent }
     then: { due: { DU-H-09: 2026-04-08 }, steps: { scoping-returned: open, sar-recommendation: open } }
 
@@ -685,7 +706,7 @@ examples:
     rows:
       - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: return }, then: { marked: { late: none } } }
       - { when: { at: 2026-04-09, by: housing, do: scoping-returned, answer: nothing-held }, then: { marked: { late: [DU-H-09] } } }
-      - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: not-involved }, then: { marked: { late: none } } }
+      - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: not-involved }, then: { marked: { late: none }, steps: { scoping-returned: open } } }
 
   no-scoping-before-it-is-asked-for:
     name: No return or recommendation can be made before scoping is requested
@@ -934,7 +955,7 @@ examples:
 
   panel-meets-monthly:
     name: The SAR Panel meets monthly and records each time whether the review will be late
-    rules: [DU-B-04, DU-G-10, DU-H-07]
+    rules: [DU-B-04, DU-G-10, DU-H-07, DU-D-02]
     from: commissioned
     rows:
       - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-explained: open, delay-notice: waits }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
@@ -1349,7 +1370,7 @@ examples:
 
   same-questions:
     name: Every agency must answer all of the same questions, with more than a yes or no
-    rules: [DU-T-03, DU-T-05]
+    rules: [DU-T-03, DU-T-05, DU-T-06]
     from: audit-opened
     given:
       - { involve: [housing] }
@@ -1563,12 +1584,12 @@ examples:
       - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
 
   course-surveys:
-    name: A survey sent before three months have passed is still owed, and managers are surveyed after participants
+    name: A survey sent before three months have passed is refused, and managers are surveyed after participants
     rules: [DU-H-22]
     from: course
     rows:
       - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2027-02-27, do: participants-survey }, then: { steps: { participants-survey: open, managers-survey: waits }, marked: { note: [DU-H-22] } } }
+      - { when: { at: 2027-02-27, do: participants-survey }, then: { refused: [DU-H-22] } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
   multi-agency-course-entered:
@@ -1587,7 +1608,7 @@ examples:
     rows:
       - { then: { due: { DU-H-22: "2026-11-10, not before 2026-11-10" }, steps: { participants-survey: open, managers-survey: waits } } }
       - { when: { at: 2026-11-10, do: participants-survey }, then: { marked: { note: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2026-11-09, do: participants-survey }, then: { steps: { participants-survey: open }, marked: { note: [DU-H-22] } } }
+      - { when: { at: 2026-11-09, do: participants-survey }, then: { refused: [DU-H-22] } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
 # Confidentiality

@@ -423,7 +423,7 @@ examples:
     rules: [MK-H-01]
     from: child-referred
     when: { at: 2026-03-02, do: referral-form }
-    then: { marked: { late: MK-H-01 } }
+    then: { marked: { late: MK-H-01 }, due: { MK-H-01: 2026-02-28 10:00 } }
 
   referred-at-a-weekend:
     name: Day 1 of a case referred on a Saturday is the Monday
@@ -436,16 +436,16 @@ examples:
 # A child's rapid review
 
   threshold-agreed:
-    name: Once the threshold is agreed the review begins, and the national Panel can be notified from day 2
+    name: Once the threshold is agreed the review begins, and the national Panel must be notified by day 5
     rules: [MK-F-06, MK-G-05, MK-H-04, MK-G-08, MK-K-01, MK-K-02, MK-K-03]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
     when: { do: begin }
     then:
-      steps: { begin: met, strategy-minutes: open, national-panel-notice: open, agency-information: open, facilitate: open, recommendation: open, scrutineer: waits }
+      steps: { begin: met, strategy-minutes: open, serious-incident-notification: open, national-panel-notice: not asked, agency-information: open, facilitate: open, recommendation: open, scrutineer: waits }
       tells:
         referral-form: none
-        serious-incident-notification: [Ofsted, MK Together Team]
+        serious-incident-notification: [Child Safeguarding Practice Review Panel, Ofsted, MK Together Team]
         begin: [Local Case Review Panel, Independent Safeguarding Scrutineer, the chair of the Review Group]
         national-panel-notice: [Child Safeguarding Practice Review Panel]
         outcome-to-review-group: [Review Group]
@@ -453,7 +453,7 @@ examples:
         national-panel-outcome: [Child Safeguarding Practice Review Panel]
         communications-and-legal: [MKCC Communications, MKCC Legal]
         review-to-start: [Child Safeguarding Practice Review Panel, Lead Safeguarding Partners]
-      due: { MK-H-04: 2026-03-04 to 2026-03-09, MK-G-08: 2026-03-03 }
+      due: { MK-H-04: 2026-03-09, MK-G-08: 2026-03-03 }
 
   threshold-not-met:
     name: If the threshold is not met, no further tasks are required
@@ -479,13 +479,12 @@ examples:
       - { when: { by: mkcc, do: serious-incident-notification } }
 
   national-panel-in-its-window:
-    name: The national Panel should not be notified before day 2, and notification after day 5 is late
+    name: The national Panel is notified once, which is never too early, and is late after day 5
     rules: [MK-H-04]
     from: child-referred
-    given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
     rows:
-      - { when: { at: 2026-03-03, do: national-panel-notice }, then: { marked: { note: MK-H-04 } } }
-      - { when: { at: 2026-03-04, do: national-panel-notice }, then: { marked: { note: none, late: none } } }
+      - { when: { at: 2026-03-02, do: serious-incident-notification }, then: { marked: { note: none, late: none }, steps: { national-panel-notice: met } } }
+      - { when: { at: 2026-03-03, do: national-panel-notice }, then: { marked: { note: none, late: none }, steps: { serious-incident-notification: met } } }
       - { when: { at: 2026-03-09, do: national-panel-notice }, then: { marked: { late: MK-H-02 } } }
       - { when: { at: 2026-03-10, do: national-panel-notice }, then: { marked: { late: [MK-H-02, MK-H-04] } } }
 
@@ -509,6 +508,18 @@ examples:
     rules: [MK-I-01, MK-I-06, MK-I-14]
     review: child-rapid-review
     then: { options: { recommendation: [lcspr, cle, nfa, learning-complete] } }
+
+  report-holds-the-learning:
+    name: A child's outcome is not sent until the report gives the learning, and says why it is complete
+    rules: [MK-G-06, MK-I-06, MK-I-08]
+    from: child-referred
+    given: [{ at: 2026-03-17, reach: national-panel-outcome, taking: { recommendation: learning-complete } }]
+    rows:
+      - { when: { sign off: the report, without: good-practice }, then: { refused: [MK-G-06] } }
+      - { when: { sign off: the report, without: why-complete }, then: { refused: [MK-I-06] } }
+      - { when: { sign off: the report, without: immediate-learning }, then: { refused: [MK-I-08] } }
+      - { when: { do: national-panel-outcome, without: the report }, then: { refused: [input], says: has not been signed off } }
+      - { when: { sign off: the report } }
 
   outcomes-of-an-adults-rapid-review:
     name: An adult's rapid review can recommend a Safeguarding Adult Review in place of a practice review
@@ -1525,7 +1536,7 @@ examples:
 
   last-day-before-the-plan:
     name: If publication is planned for Wednesday 1 April 2026, the report is due with the national Panel by Monday 23 March
-    rules: [MK-H-15]
+    rules: [MK-H-15, MK-P-02]
     from: report-signed-off
     when: { plan: publication, for: 2026-04-01 }
     then: { due: { MK-H-15: "2026-03-23, not running" } }
@@ -2398,10 +2409,20 @@ examples:
     name: The Lead Safeguarding Partners make the final decision, consulting the scrutineer, and record what they decided
     rules: [MK-J-05]
     from: difference-raised
-    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
+    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }, { do: scrutineer-view }]
     rows:
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], without: decided }, then: { refused: [MK-J-05] } }
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] } }
+
+  scrutineer-is-heard:
+    name: The Lead Safeguarding Partners need the scrutineer's view or attendance, or a reason for going without
+    rules: [MK-J-05]
+    from: difference-raised
+    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
+    rows:
+      - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { refused: [MK-J-05] } }
+      - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], why: The post is vacant. }, then: { marked: { overridden: [MK-J-05] } } }
+      - { when: { decide: decision, option: decided, present: { chief-constable: in the room, safeguarding-scrutineer: in attendance } }, then: { marked: { gap: none } } }
 
 # A disagreement on a threshold
 
@@ -3007,14 +3028,14 @@ examples:
     facts: { subject: child, abuse: suspected, died: no, seriously-harmed: yes, place: our-area, normally-resident: no }
     given: [{ at: 2026-03-02, refer: child-rapid-review }]
     rows:
-      - { when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
-      - { facts: { abuse: known }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
-      - { facts: { died: yes, seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
-      - { facts: { abuse: neither }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { place: elsewhere-in-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { place: outside-england }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
-      - { facts: { place: outside-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
+      - { when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
+      - { facts: { abuse: known }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
+      - { facts: { died: yes, seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
+      - { facts: { abuse: neither }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { place: elsewhere-in-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { place: outside-england }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: not asked } } }
+      - { facts: { place: outside-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { serious-incident-notification: open } } }
 
 # Agency returns
 
@@ -3143,6 +3164,13 @@ examples:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { refused: [MK-N-08] } }
       - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { steps: { action-plan: met } } }
       - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
+
+  no-empty-plan:
+    name: The Review Group cannot sign off a plan that has no actions
+    rules: [MK-N-01, MK-N-08]
+    from: report-signed-off
+    when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }
+    then: { refused: [MK-N-08] }
 
   plan-handed-over:
     name: The Delivery Group reports on the plan only after taking it over

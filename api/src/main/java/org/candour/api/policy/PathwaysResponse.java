@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.PathwayGraph;
-import org.candour.config.pathway.PathwayLayout;
 import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.time.WorkingCalendar;
 
 /** The pathways of a version, with the due dates of a case that is referred today. */
@@ -51,7 +52,7 @@ public record PathwaysResponse(List<PathwayOutline> pathways) implements JsonRes
                         summary.name(),
                         summary.owner(),
                         summary.deadline(),
-                        PathwayGraph.linkCodes(PathwayGraph.links(summary.step())),
+                        PathwayGraph.linkCodes(StepGraph.links(summary.step())),
                         dates.due(summary.step()),
                         Optional.ofNullable(unreachable.get(summary.step().id()))
                             .map(UnreachableSteps.Finding::why)))

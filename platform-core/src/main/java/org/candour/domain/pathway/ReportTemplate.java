@@ -2,26 +2,29 @@ package org.candour.domain.pathway;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.criteria.GuessedMeanings;
 import org.candour.domain.rule.Sentence;
 
 /**
  * The report that a type of review sends to an outside body, such as the national Panel.
  *
- * @param recipient the name of the body that receives it
+ * @param to the body that receives it
  * @param address the recipient's postal or email address
  * @param referenceQuestion the question whose answer is the recipient's own reference for the case
  * @param decisions the decisions and endorsements that it reports, in order
  * @param sentAt the steps that record sending it
  * @param signer who signs it off; empty for the chair of the meeting that decided
+ * @param keyEventsIn the section that the framework says lists the key events
  */
 public record ReportTemplate(
     String name,
-    String recipient,
+    Owner to,
     Optional<String> address,
     Optional<String> referenceQuestion,
     List<String> decisions,
     List<String> sentAt,
     Optional<Owner> signer,
+    Optional<String> keyEventsIn,
     List<Section> sections) {
 
   public ReportTemplate {
@@ -84,8 +87,26 @@ public record ReportTemplate(
         : Sentence.uncapitalise(name);
   }
 
+  /** Returns the name of the body that receives it. */
+  public String recipient() {
+    return to.name();
+  }
+
   public Optional<Section> section(String id) {
     return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  /** Whether a section lists the chronology's key events. By default they go with the agencies. */
+  public boolean listsKeyEvents(Section section) {
+    return keyEventsIn
+        .or(
+            () ->
+                sections.stream()
+                    .map(Section::id)
+                    .filter(GuessedMeanings::listsKeyEvents)
+                    .findFirst())
+        .map(section.id()::equals)
+        .orElseGet(() -> section.shows().contains(Listing.AGENCIES));
   }
 
   /** Whether any section is drafted from a fact or question. */

@@ -43,8 +43,10 @@ public final class ReviewJournalIndex {
   private int version;
   private final List<KnownEntry> all = new ArrayList<>();
   private final Map<String, List<KnownEntry>> byStep = new HashMap<>();
+  private final List<Map.Entry<String, KnownEntry>> shared = new ArrayList<>();
   private final Map<String, LocalDate> extensions = new HashMap<>();
   private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
+  private final Map<String, Long> reopenings = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
   private final Map<String, LocalDate> namedOn = new HashMap<>();
 
@@ -152,7 +154,9 @@ public final class ReviewJournalIndex {
                     .map(key -> known.sequence() > since.getOrDefault(key.step(), 0L))
                     .orElse(true))
         .forEach(left::add);
+    shared.forEach(entry -> left.share(entry.getKey(), entry.getValue()));
     left.involved.addAll(involved);
+    left.reopenings.putAll(since);
     return left;
   }
 
@@ -245,6 +249,14 @@ public final class ReviewJournalIndex {
     }
   }
 
+  /** Counts an entry that was recorded under a step's other name as one of its own. */
+  void share(String step, KnownEntry known) {
+    shared.add(Map.entry(step, known));
+    List<KnownEntry> entries = byStep.computeIfAbsent(step, id -> new ArrayList<>());
+    entries.add(known);
+    entries.sort(Comparator.comparing(KnownEntry::sequence));
+  }
+
   public String id() {
     return opened.review();
   }
@@ -268,6 +280,28 @@ public final class ReviewJournalIndex {
   /** Returns the day on which each agency was first named as involved. */
   public Map<String, LocalDate> namedOn() {
     return namedOn;
+  }
+
+  /** Returns the entries that named an agency as involved. */
+  Stream<KnownEntry> naming(String agency) {
+    return all.stream()
+        .filter(
+            known ->
+                known.event() instanceof AgenciesNamed named && named.agencies().contains(agency));
+  }
+
+  /** Returns the entries in which an agency answered a step. */
+  Stream<KnownEntry> answersOf(String agency, String step) {
+    return of(step).stream()
+        .filter(
+            known ->
+                known.event() instanceof StepDone done
+                    && done.agency().equals(Optional.of(agency)));
+  }
+
+  /** Returns the sequence number of the entry that last {@link #reopened} a step, or 0. */
+  public long reopenedAt(String step) {
+    return reopenings.getOrDefault(step, 0L);
   }
 
   public Set<String> involved() {

@@ -18,6 +18,7 @@ import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ClosureCap;
 import org.candour.engine.assessment.DeemedAnswerResolver;
 import org.candour.engine.assessment.DisagreementBlocks;
+import org.candour.engine.assessment.EarliestDates;
 import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
@@ -30,6 +31,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.MissingReport;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Prohibitions;
@@ -124,6 +126,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             o ->
                 review.steps().stream()
                     .flatMap(s -> o.of(s).stream().map(offer -> blocked(review, s, offer, blocks)))
+                    .map(offer -> SendingRule.applyTo(offer, review, index.journal()))
                     .toList())
         .orElse(List.of());
   }
@@ -177,7 +180,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 (entries, at, silent) ->
                     new StepReader(
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
-    List<StepStatus> all = ClosureCap.apply(type, steps.all(), about);
+    List<StepStatus> all = EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
     Optional<ReviewEnding> closed = steps.closed();
     ReviewStatus status =
         new ReviewStatus(

@@ -118,7 +118,10 @@ record OfferBuilder(
    * some days. A body's decision takes its date from the meeting instead.
    */
   private boolean plansDay(Step step) {
-    boolean atMeeting = step instanceof Step.Decision && step.owner() instanceof Owner.OfBody;
+    boolean atMeeting =
+        step instanceof Step.Decision
+            && step.owner() instanceof Owner.OfBody
+            && !step.withoutMeeting();
     boolean keptOff = false;
     for (TimeLimit limit : step.limits()) {
       keptOff |= excludesDays(limit.shape());
@@ -155,7 +158,8 @@ record OfferBuilder(
     if (decision.owner() instanceof Owner.OfBody) {
       offers.add(meeting(status, decision.name()));
     }
-    offers.add(offer(Act.DECIDE, status, label, new DecisionOptions(facts).of(decision)));
+    offers.add(
+        offer(Act.DECIDE, status, label, new DecisionOptions(facts).beforeAnswers(decision)));
     if (decision.escalationPath().isPresent()) {
       offers.add(
           offer(
@@ -270,7 +274,7 @@ record OfferBuilder(
                     .map(owner -> ": with " + owner.name())
                     .orElse(": decision maker not yet known"),
             recipient.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
-            new DecisionOptions(facts).of(decision),
+            new DecisionOptions(facts).beforeAnswers(decision),
             applicableQuestions(decision)));
   }
 

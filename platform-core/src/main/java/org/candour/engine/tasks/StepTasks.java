@@ -9,8 +9,10 @@ import java.util.stream.Stream;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -21,6 +23,8 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
+import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
@@ -42,7 +46,9 @@ record StepTasks(
       if (status.isDone() || isAtWill(status) || hasNoProgressToReport(status)) {
         continue;
       }
-      if (meetings.isTakenAtMeeting(status)) {
+      if (status.asksMembers() && meetings.meeting(status).isEmpty()) {
+        tasks.addAll(ofMembers(status, meetings));
+      } else if (meetings.isTakenAtMeeting(status)) {
         meetings
             .appointment(status, this::vacancies)
             .or(() -> meetings.of(status))
@@ -52,6 +58,39 @@ record StepTasks(
       }
     }
     return tasks.stream().map(new TaskHistory(caseFile, assessment, review)::applyTo).toList();
+  }
+
+  /** Asks each member to respond. If all have and nothing is decided, the group has to meet. */
+  private List<Task> ofMembers(StepStatus status, MeetingTasks meetings) {
+    if (!ReviewProgress.isActionable(status)) {
+      return List.of();
+    }
+    List<PersonId> awaited =
+        MemberResponses.of(caseFile, assessment, review, status)
+            .map(MemberResponses::awaited)
+            .orElse(List.of());
+    TaskFactory factory = new TaskFactory(review, status);
+    Owner group = status.step().owner();
+    if (awaited.isEmpty()) {
+      return vacancies().vacancyMessage(group.code()).isPresent()
+          ? List.of(
+              factory.task(
+                  Task.Kind.APPOINT_MEMBERS,
+                  TaskOwner.BUSINESS_UNIT,
+                  "Appoint the members of " + group.displayText()))
+          : meetings.of(status).stream().toList();
+    }
+    String part = "a member of " + group.displayText();
+    return awaited.stream()
+        .map(
+            member ->
+                factory
+                    .task(
+                        Task.Kind.APPROVE,
+                        TaskOwner.of(member, part),
+                        "Give your response: " + status.step().name())
+                    .notBefore(from(status)))
+        .toList();
   }
 
   /** Returns the tasks of sending packs, which belong to no stage and are never queued. */
@@ -168,9 +207,11 @@ record StepTasks(
     }
     // The owner of an escalation level may not be known yet.
     TaskOwner owner =
-        owed.stream()
-            .findFirst()
-            .map(task -> TaskOwner.of(task.owner()))
+        new CaseParticipants(caseFile, assessment)
+            .namedRole(review, status.step())
+            .filter(role -> vacancies().vacancyMessage(role.code()).isEmpty())
+            .or(() -> owed.stream().findFirst().map(PendingTask::owner))
+            .map(TaskOwner::of)
             .orElse(TaskOwner.BUSINESS_UNIT);
     if (awaitsFamilyList(status.step(), owner)) {
       return List.of(
@@ -296,30 +337,28 @@ record StepTasks(
   }
 
   /**
-   * Returns the returns that a step works on, while none has arrived. Such a step is the duty that
-   * comes directly after the returns, in their stage, and opens with them.
+   * Returns the returns that a step works on, while none has arrived. Such a duty opens with the
+   * returns, in their stage, and is needed until the same decision.
    */
   private Optional<StepStatus> awaitedReturns(Step step) {
-    List<Step> steps = review.type().steps();
-    int index = review.type().positionOf(step.id());
-    if (index < 1 || !(step instanceof Step.Obligation)) {
+    if (step.guard().neededUntil().isEmpty()
+        || step.labels().stage().isEmpty()
+        || StatutoryNotices.of(review.type()).includes(step.id())
+        || step.owner() instanceof Owner.ByAgency) {
       return Optional.empty();
     }
-    Step returns = steps.get(index - 1);
-    boolean worksOnThem =
-        returns.owner() instanceof Owner.ByAgency
-            && step.labels().stage().isPresent()
-            && step.labels().stage().equals(returns.labels().stage())
-            && step.guard()
-                .prerequisites()
-                .toList()
-                .equals(returns.guard().prerequisites().toList());
-    return review
-        .step(returns.id())
-        .filter(
-            status ->
-                worksOnThem
-                    && status.state() == StepStatus.State.OPEN
-                    && status.byAgency().isEmpty());
+    return review.steps().stream()
+        .filter(status -> status.state() == StepStatus.State.OPEN && status.byAgency().isEmpty())
+        .filter(status -> worksOn(step, status.step()))
+        .findFirst();
+  }
+
+  private static boolean worksOn(Step step, Step returns) {
+    return step instanceof Step.Obligation duty
+        && duty.requests().isEmpty()
+        && returns.owner() instanceof Owner.ByAgency
+        && step.guard().neededUntil().equals(returns.guard().neededUntil())
+        && step.labels().stage().equals(returns.labels().stage())
+        && step.guard().prerequisites().toList().equals(returns.guard().prerequisites().toList());
   }
 }

@@ -3,12 +3,18 @@ package org.candour.config.builder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.pathway.IdleSettings;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.rule.Sentence;
 
 /** Adds or changes a step: its name, owner, place in the pathway, deadline and options. */
@@ -24,6 +30,7 @@ public final class PathwayStepForm extends BuilderForm {
   private static final String APPROVAL = "endorsement";
   private static final String WHO = "who";
   private static final String NEW_WHO = "who-new";
+  private static final String NO_MEETING = "without-meeting";
   private static final String GATE = "gate";
 
   private final PolicyPath stepsPath;
@@ -39,7 +46,7 @@ public final class PathwayStepForm extends BuilderForm {
     this.stepsPath = stepsPath;
     this.id = id;
     this.step = root.at(stepsPath).get(id);
-    this.order = new StepOrder(root.at(stepsPath));
+    this.order = StepOrder.asDrawn(policy, stepsPath);
     this.source = new SourceInputs(policy);
     this.deadline = new DeadlineInputs(policy, root, stepsPath, id);
     this.decisionOptions =
@@ -79,6 +86,7 @@ public final class PathwayStepForm extends BuilderForm {
     values.put("formal-name", step.has("task") ? step.text(currentKind()) : "");
     values.put(WHO, step.text(WHO));
     values.put("who-type", "posts");
+    values.tick(NO_MEETING, step.text("without a meeting").equals("yes"));
     values.putAll(AFTER, StepOrder.links(step, StepOrder.AFTER));
     values.putAll("tells", step.texts("tells"));
     values.put(
@@ -165,6 +173,12 @@ public final class PathwayStepForm extends BuilderForm {
             PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", owners())));
     inputs.add(FormField.text(NEW_WHO, "Name of the role, panel or organisation"));
     inputs.add(FormField.select("who-type", "What is it?", PartyChoices.TYPES));
+    if (offers(DECISION) || offers(APPROVAL)) {
+      inputs.add(
+          FormField.check(
+              NO_MEETING,
+              "The panel or group decides this without a meeting: each member is asked to respond"));
+    }
     return inputs;
   }
 
@@ -236,6 +250,14 @@ public final class PathwayStepForm extends BuilderForm {
           entries.name("formal-name", "Enter the name used in rules and explanations", List.of()));
     }
     changed.set(WHO, owner(entries, document));
+    if (entries.ticked(NO_MEETING)
+        && (kind.equals(TASK) || !document.root().get("bodies").has(changed.text(WHO)))) {
+      entries.reject(
+          NO_MEETING, "Untick this, unless the step is a decision or approval by a panel or group");
+    }
+    if (entries.changed(NO_MEETING)) {
+      changed.set("without a meeting", entries.ticked(NO_MEETING) ? "yes" : "");
+    }
     applyOrder(entries, document, stepId);
     if (id.isEmpty()) {
       source.defineMainRule(entries, document, changed, sentence(entries), "refuse");
@@ -254,14 +276,57 @@ public final class PathwayStepForm extends BuilderForm {
       case APPROVAL -> applyApproval(entries, document, stepId);
       default -> applyTask(entries, changed);
     }
+    if (id.isEmpty()) {
+      StepRelinker relinker = new StepRelinker(document.open(stepsPath));
+      relinker.insert(stepId, entries.all(BEFORE));
+      if (kind.equals(APPROVAL) && entries.ticked(GATE)) {
+        relinker.holdFor(stepId);
+      }
+      if (kind.equals(APPROVAL)) {
+        entries.all(BEFORE).stream()
+            .filter(relinker::hasChangedBranch)
+            .findFirst()
+            .ifPresent(
+                later ->
+                    entries.reject(
+                        BEFORE,
+                        "“"
+                            + order.name(later)
+                            + "” is also needed in cases that never reach this approval. Clear its box, or select another decision"));
+      }
+    }
     deadline.apply(entries, document, changed);
     if (entries.changed(AFTER, BEFORE, "on")
+        && !order.isInCycle(stepId)
         && new StepOrder(document.open(stepsPath)).isInCycle(stepId)) {
       entries.reject(
           AFTER,
           "These steps would wait for each other, so none could start. To repeat a step, give a decision an option that goes back to it");
     }
     return stepsPath.child(stepId);
+  }
+
+  @Override
+  List<PolicyFieldError> objections(String edited) {
+    List<IdleSettings.Finding> known = idleSettings(policy.yaml());
+    return idleSettings(edited).stream()
+        .filter(finding -> known.stream().noneMatch(finding::isLike))
+        .map(
+            finding ->
+                new PolicyFieldError(finding.deadline() ? "deadline" : AFTER, finding.message()))
+        .limit(1)
+        .toList();
+  }
+
+  private List<IdleSettings.Finding> idleSettings(String text) {
+    return ParsedDraft.of(text, UploadContext.unknown()).lenientFramework().stream()
+        .flatMap(framework -> framework.pathways().stream())
+        .filter(review -> PathwayGraph.stepsPath(review).equals(stepsPath.text()))
+        .flatMap(
+            review ->
+                review.steps().stream()
+                    .flatMap(other -> new IdleSettings(review, other).findings()))
+        .toList();
   }
 
   private String sentence(Entries entries) {
@@ -278,23 +343,26 @@ public final class PathwayStepForm extends BuilderForm {
   }
 
   private void applyOrder(Entries entries, PolicyDocument document, String stepId) {
-    StepOrder changed = new StepOrder(document.open(stepsPath));
-    PolicyNode own = changed.steps().get(stepId);
+    PolicyNode own = document.open(stepsPath).get(stepId);
     if (entries.changed(AFTER)) {
       StepOrder.setLinks(own, StepOrder.AFTER, entries.all(AFTER));
     }
     if (id.isEmpty()) {
+      StepOrder written = new StepOrder(root.at(stepsPath));
       List<String> later =
-          order.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
-      later.forEach(other -> changed.insertBefore(other, stepId));
+          written.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
       later.stream()
           .findFirst()
-          .or(() -> order.firstBelow(entries.all(AFTER)))
+          .or(() -> written.firstBelow(entries.all(AFTER)))
           .ifPresent(first -> document.placeAbove(stepsPath.child(stepId), stepsPath.child(first)));
       boolean laterStays =
           later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));
-      if (!kind(entries).equals(APPROVAL)
-          && (order.followsClosure(entries.all(AFTER)) || laterStays)) {
+      // An approval outlasts an ending by its own decision without being told to.
+      boolean stays =
+          kind(entries).equals(APPROVAL)
+              ? order.steps().get(entries.text("on")).text("even when closed").equals("yes")
+              : order.followsClosure(entries.all(AFTER)) || laterStays;
+      if (stays) {
         own.set("even when closed", "yes");
       }
     }
@@ -330,9 +398,6 @@ public final class PathwayStepForm extends BuilderForm {
       changed.open("outcomes").open("sent-back").set("name", "Sent back").set("then", "goes back");
       askForReasons(entries, document, changed, "Why is it being sent back?")
           .set("for", "sent-back");
-      if (entries.ticked(GATE)) {
-        new StepOrder(document.open(stepsPath)).holdFor(stepId);
-      }
     }
   }
 
@@ -340,6 +405,7 @@ public final class PathwayStepForm extends BuilderForm {
       Entries entries, PolicyDocument document, PolicyNode added, String wording) {
     PolicyNode question =
         added.open("asks").open("reasons").set("name", wording).set("takes", "text");
+    question.set("means", Meaning.REASONS.keyword());
     QuestionsForm.require(policy, entries, document, question, wording);
     return question;
   }

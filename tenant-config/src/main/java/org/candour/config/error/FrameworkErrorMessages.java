@@ -93,6 +93,8 @@ final class FrameworkErrorMessages {
               + "” and it does not say what it counts as, unlike other options of “"
               + b
               + "”.";
+      case REFERRER_DECIDES ->
+          "The referrer can rule out “" + a + "”, because only the referral asks " + b + ".";
       case NEVER_ASKED -> "No question asks for “" + a + "”, but " + b + " depends on it.";
       case WRONG_MEANING -> "“" + a + "” cannot be “" + b + "”, which needs " + c + ".";
       case MEANING_TWICE ->
@@ -100,7 +102,11 @@ final class FrameworkErrorMessages {
       case NO_MEANING ->
           "The policy does not say what kind of information “"
               + a
-              + "” asks for. Until it does, agencies are not shown the answer, and it is looked for before anything is published.";
+              + "” asks for. Until it does, the answer is not given to agencies as the subject’s, and it is looked for before anything is published.";
+      case NO_KIND_OF_REVIEW ->
+          "The policy does not say which statutory review “"
+              + a
+              + "” leads to, so it is not compared with other partnerships’ reviews of that kind.";
       case NEVER_TABLED ->
           "“" + a + "” is only on the agenda in " + b + ", but “" + c + "” meets in other months.";
       case NOBODY_OWNS -> "No one can be responsible for this: " + a + ".";

@@ -37,4 +37,26 @@ record ExampleAction(
       ExampleCommand command) {
     this(location, at, by, happened, why, review, command, Set.of());
   }
+
+  /** Returns the action for what a user does first: done now, and without a reason to depart. */
+  ExampleAction preparation() {
+    return new ExampleAction(location, at, by, Optional.empty(), Optional.empty(), review, command);
+  }
+
+  /**
+   * Agencies are often involved early only to set the scene, for which a user would give a reason.
+   */
+  ExampleAction asSetup() {
+    return command instanceof ExampleCommand.Involve && why.isEmpty()
+        ? new ExampleAction(
+            location,
+            at,
+            by,
+            happened,
+            Optional.of("To set up the example."),
+            review,
+            command,
+            officeClosed)
+        : this;
+  }
 }

@@ -19,13 +19,13 @@ record ReportParser(FrameworkParseContext context) {
             .required("to")
             .flatMap(section::text)
             .map(owners::recipient)
-            .map(Owner::name)
-            .orElse(""),
+            .orElse(new Owner.Outside("")),
         section.optionalText("address").map(YamlNode.Text::text),
         section.optionalText("their reference").map(YamlNode.Text::text),
         requiredIds(section, "decided at"),
         requiredIds(section, "sent at"),
         section.optionalText("signed off by").map(owners::owner),
+        section.optionalText("key events in").map(YamlNode.Text::text),
         List.copyOf(section.subsections("sections", this::section).values()));
   }
 

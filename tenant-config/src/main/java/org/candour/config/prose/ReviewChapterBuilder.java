@@ -3,12 +3,14 @@ package org.candour.config.prose;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.form.Field;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -21,7 +23,8 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
       below.add(tests());
     }
     below.add(referral());
-    type.steps()
+    PathwayLayout.of(type)
+        .steps()
         .forEach(step -> below.add(new StepChapterBuilder(displayNames, type, step).chapter()));
     type.report()
         .ifPresent(
@@ -65,6 +68,21 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
             rule,
             "Category",
             "For comparison with other partnerships, this counts as: " + type.concept() + ".");
+    if (!type.measuredBy().isEmpty()) {
+      List<String> steps =
+          type.measuredBy().stream()
+              .flatMap(id -> type.step(id).stream())
+              .map(step -> FrameworkDisplayNames.quoted(step.name()))
+              .toList();
+      clauses
+          .forKey("measured by")
+          .addStatement(
+              rule,
+              "Timeliness",
+              "The figures count it as on time or late by the deadline for "
+                  + Sentence.and(steps)
+                  + ".");
+    }
     type.until()
         .ifPresent(
             day ->

@@ -197,13 +197,22 @@ final class StepChapterBuilder {
                         ? " if no member attends in person"
                         : " if the group meets in person")
             .orElse("");
+    String unheard =
+        reasonRequirement
+            .unlessHeard()
+            .map(
+                id ->
+                    " for going ahead without "
+                        + FrameworkDisplayNames.quoted(stepName(id))
+                        + " or its owner’s attendance")
+            .orElse("");
     clauses
         .forKey("takes a reason")
         .addStatement(
             reasonRequirement.rule(),
             "Reason required",
             new ConditionDescriber(displayNames, reasonRequirement.onlyWhen())
-                .appendTo("A reason must be given" + held));
+                .appendTo("A reason must be given" + unheard + held));
   }
 
   private String stepName(String id) {
@@ -258,6 +267,13 @@ final class StepChapterBuilder {
           "When",
           duty.completedBy(MeetingTask.Kind.MINUTES).map(this::stepName),
           "It is completed by confirming the minutes of the meeting for ");
+      describe(
+          "same as",
+          "When",
+          duty.sameAs()
+              .flatMap(id -> displayNames.framework().ofCase().flatMap(duties -> duties.step(id)))
+              .map(other -> "“" + other.name() + "”"),
+          "It is not a separate task, because it is the same as ");
       describe(
           "done with",
           "When",
@@ -344,6 +360,14 @@ final class StepChapterBuilder {
                   + ". Responsibility for the decision stays with those who made it.");
     } else {
       throw new IllegalStateException("nothing is said of " + step.getClass());
+    }
+    if (step.withoutMeeting()) {
+      clauses
+          .forKey("without a meeting")
+          .addStatement(
+              rule,
+              "Responsibility",
+              "No meeting is needed. Each member is asked to respond, and the group’s quorum and way of deciding apply to those who do.");
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
+import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.Example;
 import org.candour.config.example.ExampleResult;
@@ -106,7 +107,7 @@ public record DraftExampleRunner(
             .toList());
   }
 
-  /** Returns all failures. An example not started within the time limit counts as one. */
+  /** Returns the examples that failed, and any that were not started within the time limit. */
   public List<ExampleResult> failing() {
     return examples.run(framework, calendar, TIME_LIMIT).stream()
         .filter(result -> !result.passed())

@@ -16,7 +16,6 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.OptionRestriction;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
@@ -25,6 +24,7 @@ import org.candour.domain.form.Replacement;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -38,6 +38,7 @@ import org.candour.domain.rule.Rule;
 final class NationalRules {
   private static final String REPLACED_BY = "replaced by";
   private static final String DONE_WITH = "done with";
+  private static final String SAME_AS = "same as";
 
   private final Framework oldFramework;
   private final Framework newFramework;
@@ -47,6 +48,7 @@ final class NationalRules {
   private final Map<String, Set<String>> changes = new LinkedHashMap<>();
   private final Map<String, String> places = new HashMap<>();
   private final Map<String, Set<String>> settings = new HashMap<>();
+  private final Map<String, Set<String>> values = new HashMap<>();
   private final Set<String> weakened = new HashSet<>();
 
   NationalRules(
@@ -91,26 +93,51 @@ final class NationalRules {
         .forEach(review -> review.steps().forEach(step -> compareStep(review, step)));
     for (Obstacle obstacle : obstacles) {
       add(obstacle.rule(), obstacle.step(), obstacle.step().child("after"), obstacle.description());
+      PolicyPath condition = obstacle.step().child("when");
+      if (after.has(condition)) {
+        noteValue(obstacle.rule(), condition, after.at(condition));
+      }
     }
-    PolicyNode old = before.at(NationalRuleParser.DEPARTURES);
-    PolicyNode reasons = after.at(NationalRuleParser.DEPARTURES);
+    DepartureReasons reasons = new DepartureReasons(after);
     return changes.entrySet().stream()
         .map(
             change -> {
               String rule = change.getKey();
+              Set<String> fingerprints = fingerprints(rule, change.getValue());
+              Optional<String> given = reasons.given(rule, before);
               return new Departure(
                   rule,
                   Objects.requireNonNull(oldFramework.rules().get(rule)).text(),
                   places.getOrDefault(rule, ""),
                   settings.getOrDefault(rule, Set.of()),
                   List.copyOf(change.getValue()),
-                  reasons
-                      .findText(rule)
-                      .filter(reason -> !old.get(rule).is(reason))
-                      .filter(reason -> !reason.isBlank()),
+                  given.filter(reason -> reasons.covers(rule, reason, fingerprints)),
+                  given.filter(reason -> !reasons.covers(rule, reason, fingerprints)),
+                  fingerprints,
                   !weakened.contains(rule));
             })
         .toList();
+  }
+
+  /**
+   * A line such as "applies in fewer cases" stays the same as its setting changes, so both count.
+   */
+  private Set<String> fingerprints(String rule, Set<String> lines) {
+    return Stream.concat(lines.stream(), values.getOrDefault(rule, Set.of()).stream())
+        .map(DepartureReasons::fingerprint)
+        .collect(Collectors.toSet());
+  }
+
+  private void noteValue(String rule, PolicyPath path, PolicyNode value) {
+    values
+        .computeIfAbsent(rule, id -> new HashSet<>())
+        .add(path + ": " + (value.exists() ? terms(value) : ""));
+  }
+
+  private static PolicyNode terms(PolicyNode node) {
+    return withoutWording(node)
+        .map(NationalRules::terms)
+        .remove("rule", "says", "cites", "assumed");
   }
 
   private void compareSection(PolicyPath at, String rule, List<PolicyPath> removed) {
@@ -134,7 +161,36 @@ final class NationalRules {
         .map(other -> weakening(Objects.requireNonNull(oldFramework.rules().get(rule)), other))
         .orElse(Optional.of("no longer required"))
         .ifPresent(how -> add(rule, at, at, how));
-    compareKeys(rule, at, before.at(at), after.at(now.get()));
+    if (!isMerged(at)) {
+      compareKeys(rule, at, before.at(at), after.at(now.get()));
+    }
+  }
+
+  private boolean isMerged(PolicyPath at) {
+    return after.at(at).has(SAME_AS)
+        && oldFramework.pathways().stream()
+            .anyMatch(
+                review ->
+                    review.steps().stream()
+                        .anyMatch(
+                            step ->
+                                PolicyPath.ofStep(review, step.id()).equals(at)
+                                    && mergedInto(review, step).isPresent()));
+  }
+
+  /** Returns the case duty that now gives a step's notice, to all the same recipients. */
+  private Optional<Step> mergedInto(ReviewType review, Step step) {
+    return newFramework
+        .pathway(review.id())
+        .flatMap(type -> type.step(step.id()))
+        .flatMap(Step::sameAs)
+        .flatMap(id -> newFramework.ofCase().flatMap(duties -> duties.step(id)))
+        .filter(
+            other ->
+                step instanceof Step.Obligation old
+                    && other instanceof Step.Obligation duty
+                    && StatutoryNotices.shareDeadline(old, duty)
+                    && duty.recipients().containsAll(old.recipients()));
   }
 
   private static boolean isStepLimit(PolicyPath at) {
@@ -242,7 +298,7 @@ final class NationalRules {
   /** Whether it is asked for again, or is a question that must be answered in the report. */
   private static boolean staysRequired(PolicyPath at, String key, PolicyNode now) {
     if (!now.exists()) {
-      return key.equals(REPLACED_BY) || key.equals(DONE_WITH);
+      return key.equals(REPLACED_BY) || key.equals(DONE_WITH) || key.equals(SAME_AS);
     }
     return key.equals(REPLACED_BY) && !at.isStep() && now.is(Replacement.REPORT.keyword());
   }
@@ -250,7 +306,7 @@ final class NationalRules {
   private static String relaxation(String key) {
     return switch (key) {
       case "closes" -> "now ends the review";
-      case REPLACED_BY, DONE_WITH -> "no one is asked for it any more";
+      case REPLACED_BY, DONE_WITH, SAME_AS -> "no one is asked for it any more";
       default -> "applies in fewer cases";
     };
   }
@@ -281,16 +337,24 @@ final class NationalRules {
       return;
     }
     PolicyPath at = PolicyPath.ofStep(review, step.id());
+    Optional<Step> merged = mergedInto(review, step);
     for (TimeLimit limit : step.limits()) {
       if (national.contains(limit.rule().id().value())) {
-        LimitComparison.weakening(limit, now.get())
-            .ifPresent(how -> add(limit.rule().id().value(), at, at.child("limits"), how));
+        LimitComparison.weakening(limit, merged.orElse(now.get()))
+            .ifPresent(
+                how -> {
+                  add(limit.rule().id().value(), at, at.child("limits"), how);
+                  noteValue(
+                      limit.rule().id().value(),
+                      at,
+                      after.at(at).only(KeyGroup.STEP_LIMITS.keys()));
+                });
       }
     }
     if (step instanceof Step.Decision old && now.get() instanceof Step.Decision decision) {
       compareOptions(at, old, decision);
     }
-    if (national.contains(step.rule().id().value())) {
+    if (merged.isEmpty() && national.contains(step.rule().id().value())) {
       lostPrerequisite(review, step, next.get())
           .or(() -> lostBranch(review, step, next.get(), now.get()))
           .ifPresent(how -> add(step.rule().id().value(), at, at.child("after"), how));
@@ -369,6 +433,7 @@ final class NationalRules {
   }
 
   private void report(String rule, PolicyPath path, String how) {
+    noteValue(rule, path, after.at(path));
     weakened.add(rule);
     changes(rule, path, path)
         .add(

@@ -4,24 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.config.builder.Author.STEPS;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.config.Sample;
 import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.example.PlayedReview;
+import org.candour.config.form.DefaultSource;
 import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleForm;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.pathway.PathwayLayout;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.review.DraftComparison;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.engine.underway.UnderWayOutline;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,9 +100,9 @@ class BuilderFormTest {
       value = {
         "deadline: meeting; meeting: safeguarding-partners; By the first meeting of the Safeguarding partners after the referral",
         "deadline: answer; answer: new question; By the date given for “Date agreed”",
-        "deadline: numbered; numbered: day 7; 7 working days after the referral",
+        "deadline: numbered; numbered: day 7; 7 working days after the request",
         "deadline: ahead; ahead-of: decision; 2 working days before the planned date of “Record the decision”",
-        "deadline: case; case: As agreed; Set for each case",
+        "deadline: case; extended-by: business-manager; Set for each case",
         "deadline: none; within: 5; Not set"
       })
   void every_type_of_deadline_can_replace_another(String type, String field, String summary) {
@@ -124,6 +136,42 @@ class BuilderFormTest {
     assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
         .isTrue();
     assertThat(UnreachableSteps.in(author.review())).isEmpty();
+  }
+
+  @Test
+  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision() {
+    assertThat(
+            author.errors(
+                STEPS,
+                "name: Triage",
+                "kind: decision",
+                MANAGER,
+                "before: decision",
+                "new-option.1.name: Proceed",
+                "new-option.2.name: Stop",
+                "new-option.2.category: no-further-action"))
+        .singleElement()
+        .asString()
+        .contains("after “Stop”. Select “The review ends”");
+  }
+
+  @Test
+  void a_referral_question_about_the_subject_becomes_a_case_detail_unless_it_repeats_one() {
+    String question = "new-question.1.name: Previous names";
+    assertThat(author.errors(ASKS, question, "new-question.1.means: name of the subject"))
+        .singleElement()
+        .asString()
+        .contains("both are “name of the subject”");
+
+    author.save(
+        ASKS,
+        question,
+        "new-question.1.means: other names of the subject",
+        "new-question.1.required: yes");
+
+    assertThat(author.review().referral().facts()).contains("previous-names");
+    assertThat(author.framework().meanings().of("previous-names"))
+        .isEqualTo(Meaning.SUBJECT_OTHER_NAMES);
   }
 
   private void addTriage() {
@@ -163,6 +211,107 @@ class BuilderFormTest {
   }
 
   @Test
+  void a_step_with_alternatives_waits_for_an_approval_only_on_the_way_that_has_it() {
+    addTriage();
+    author.save(
+        STEPS,
+        "name: Screen",
+        "kind: decision",
+        MANAGER,
+        "after: triage=proceed",
+        "new-option.1.name: Keep",
+        "new-option.2.name: Drop");
+    author
+        .without(STEPS + ".tell-the-referrer.after")
+        .with(
+            STEPS + ".tell-the-referrer.after one of",
+            List.of(Map.of("triage", "stop"), Map.of("screen", "drop")));
+
+    author.save(STEPS, "name: Approve", "kind: endorsement", MANAGER, "on: screen");
+
+    Map<String, Step> steps = author.review().byId();
+    PlayedReview stopped =
+        new RandomCases(new Random(1), author.framework(), author.review())
+            .refer(List.of(), Optional.empty());
+    PlayedReview dropped = stopped.copy();
+    stopped.take(steps.get("triage"), "stop");
+    assertThat(stopped.accepts(steps.get("tell-the-referrer"), "")).isTrue();
+    dropped.take(steps.get("triage"), "proceed");
+    dropped.take(steps.get("screen"), "drop");
+    assertThat(dropped.accepts(steps.get("tell-the-referrer"), "")).isFalse();
+    dropped.take(steps.get("approve"), "approved");
+    assertThat(dropped.accepts(steps.get("tell-the-referrer"), "")).isTrue();
+    assertThat(
+            RandomEditor.positions(PathwayLayout.of(author.review()).main())
+                .map(plus -> PathwayGraph.linkCodes(plus.after())))
+        .as("a step that is added under an outcome later")
+        .contains(List.of("screen=keep", "approve"))
+        .doesNotContain(List.of("screen=keep"));
+  }
+
+  @Test
+  void every_list_has_the_order_of_the_diagram() {
+    author
+        .with(
+            STEPS + ".log", Map.of("duty", "Log it", "who", "business-manager", "rule", "NA-C-10"))
+        .with(STEPS + ".panel-notified.after", "log");
+    List<String> drawn = PathwayLayout.of(author.review()).steps().stream().map(Step::id).toList();
+
+    assertThat(drawn).containsSubsequence("log", "panel-notified");
+    assertThat(StepOrder.asDrawn(author.policy(), PolicyPath.of(STEPS)).steps().keys())
+        .isEqualTo(drawn);
+    assertThat(
+            author
+                .policy()
+                .lexicon()
+                .options(List.of("steps"), PolicyPath.of(STEPS), PolicyNode.MISSING))
+        .extracting(PolicyFormOption::value)
+        .isEqualTo(drawn);
+    assertThat(new UnderWayOutline(author.framework(), author.review()).steps())
+        .extracting(listed -> listed.step().id())
+        .containsSubsequence("log", "panel-notified");
+  }
+
+  @Test
+  void a_deadline_that_could_never_be_missed_is_refused() {
+    addTriage();
+    author.save(STEPS, "name: Carry on", MANAGER, "after: triage=proceed");
+
+    assertThat(
+            author.errors(
+                STEPS + ".carry-on",
+                "deadline: within",
+                "within: 5",
+                "within-of: tell-the-referrer"))
+        .singleElement()
+        .asString()
+        .contains("no outcome of “Triage” leads to both");
+    assertThat(author.errors(STEPS + ".carry-on", "deadline: case"))
+        .containsExactly("extended-by: Select who sets the date for each case");
+  }
+
+  @Test
+  void a_changed_setting_cites_a_source_only_if_one_is_named() {
+    String panel = "bodies.safeguarding-partners";
+    String base = author.policy().yaml();
+    author.save(panel, "quorum: partners", NewSourceDocument.NAME + ": Old terms");
+    author.save(
+        panel,
+        "quorum: majority",
+        NewSourceDocument.NAME + ": " + DefaultSource.decisionOf(LocalDate.of(2026, 6, 1)));
+    assertThat(author.value(panel + ".quorum.cites")).isEqualTo("Old terms");
+
+    author.save(panel, "quorum: partners", NewSourceDocument.NAME + ": New terms");
+    author.save(STEPS + ".panel-notified", "within: 2", NewSourceDocument.NAME + ": New terms");
+
+    assertThat(author.value(panel + ".quorum.cites")).isEqualTo("New terms");
+    assertThat(author.value(STEPS + ".panel-notified.limits[0].cites")).isEqualTo("New terms");
+    assertThat(DraftComparison.of(base, author.policy().yaml()).orElseThrow().departures())
+        .as("a stricter limit weakens nothing")
+        .isEmpty();
+  }
+
+  @Test
   void a_new_decision_needs_reasons_and_so_does_sending_it_back() {
     addTriage();
     author.save(
@@ -180,6 +329,7 @@ class BuilderFormTest {
     author.save(
         STEPS + ".agency-facts.asks",
         "new-question.1.name: Last contact",
+        "new-question.1.means: something else",
         "new-question.1.required: yes");
 
     Step.Obligation returns = (Step.Obligation) author.review().step("agency-facts").orElseThrow();
@@ -324,9 +474,13 @@ class BuilderFormTest {
     String question = "new-question.1.name: Pwy sy'n poeni?";
     String means = "new-question.1.means: name of someone in the case";
 
+    assertThat(author.errors(ASKS, question))
+        .singleElement()
+        .asString()
+        .startsWith("new-question.1.means");
     assertThat(author.errors(ASKS, question, means, "new-question.1.type: date"))
         .containsExactly(
-            "new-question.1.means: Select a kind of information that suits the type of answer");
+            "new-question.1.means: Select a kind of information that suits the type of answer to “Pwy sy'n poeni?”");
     author.save(ASKS, question, means, "new-question.1.type: short text");
 
     assertThat(author.framework().field("pwy-syn-poeni").orElseThrow().means())
@@ -370,7 +524,11 @@ class BuilderFormTest {
     Author adults = new Author("templates/children-and-adults");
     String decision = "reviews.adult-review.steps.decision";
 
-    adults.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
+    adults.save(
+        decision,
+        "new-option.1.name: Single agency",
+        "new-option.1.effect: closes",
+        "new-option.1.category: other-action");
 
     assertThat(adults.value(decision + ".options.single-agency.when"))
         .contains("care-needs")
@@ -378,11 +536,30 @@ class BuilderFormTest {
   }
 
   @Test
+  void a_new_outcome_says_what_kind_it_is_and_is_compared_as_that_whatever_its_name() {
+    String decision = STEPS + ".decision";
+    String name = "new-option.1.name: Adolygiad, not a domestic one";
+
+    assertThat(author.errors(decision, name))
+        .singleElement()
+        .asString()
+        .startsWith("new-option.1.category");
+    author.save(decision, name, "new-option.1.category: statutory-review=adult review");
+
+    assertThat(ReviewCategories.of(author.review()))
+        .containsExactlyInAnyOrder("rapid review", "adult review");
+  }
+
+  @Test
   void a_new_option_is_restricted_under_the_same_rule_as_no_review() {
     Author dudley = new Author("frameworks/dudley");
     String decision = "reviews.safeguarding-adult-review.steps.sar-decision";
 
-    dudley.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
+    dudley.save(
+        decision,
+        "new-option.1.name: Single agency",
+        "new-option.1.effect: closes",
+        "new-option.1.category: other-action");
 
     assertThat(dudley.value(decision + ".options.single-agency.when")).contains("adult-died");
     assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("NA-A-01");
@@ -426,7 +603,8 @@ class BuilderFormTest {
         .asString()
         .contains("needs at least one");
 
-    author.save(asks, remove, "new-question.1.name: Contacts");
+    author.save(
+        asks, remove, "new-question.1.name: Contacts", "new-question.1.means: something else");
     assertThat(author.policy().at(asks).keys()).containsExactly("contacts");
   }
 }

@@ -57,7 +57,26 @@ class NationalRulesTest {
         remove(BASE, "reviews.rapid-review.steps.decision.after"),
         "no longer waits for “National Panel notified”");
     assertWeakened(remove(BASE, "reviews.rapid-review.steps.decision.asks.panel-view"), "removed");
-    assertWeakened(remove(BASE, "reviews.death-notice"), "removed");
+    assertThat(departures(remove(BASE, "reviews.death-notice")))
+        .extracting(Departure::at)
+        .containsExactlyInAnyOrder("reviews.death-notice", "case duties.care-leaver-notice");
+  }
+
+  @Test
+  void aNoticeMayMergeOnlyIntoACaseDutyThatGivesIt() {
+    PartnershipId partnership = new PartnershipId("mk-together");
+    ParsedDraft twice =
+        parsed(new String(BundledFrameworks.text(partnership, 5), StandardCharsets.UTF_8));
+    String merged = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
+    String dropped =
+        merged.replace("same as: serious-incident-notification", "same as: care-death-notice");
+
+    assertThat(DraftComparison.of(twice, parsed(merged)).orElseThrow().departures())
+        .extracting(Departure::rule)
+        .doesNotContain("MK-F-01", "MK-K-04", "MK-H-02");
+    assertThat(DraftComparison.of(twice, parsed(dropped)).orElseThrow().departures())
+        .extracting(Departure::rule)
+        .contains("MK-K-04");
   }
 
   @Test
@@ -123,6 +142,50 @@ class NationalRulesTest {
                     put(explained, LIMIT + ".within", "9 working days"),
                     Strictness.FULL))
         .hasSize(1);
+  }
+
+  @Test
+  void aReasonIsAskedForAgainWhenTheWeakeningGrows() {
+    String first = explain(put(BASE, NOTICE + ".when", Map.of("fact", "died")), "Only deaths.");
+    String longer = put(first, LIMIT + ".within", "9 working days");
+    String waiting = put(first, NOTICE + ".after", "log");
+    waiting =
+        put(
+            waiting,
+            NOTICE.replaceFirst("[^.]+$", "log"),
+            Map.of("duty", "Log it", "who", "business-manager", "rule", "NA-C-10"));
+
+    assertThat(unexplained(put(first, NOTICE + ".duty", "Panel told"), Strictness.FULL)).isZero();
+    assertThat(unexplained(put(first, NOTICE + ".when.is", "no"), Strictness.FULL)).isOne();
+    assertThat(
+            unexplained(
+                put(explain(longer, "Slower."), LIMIT + ".within", "10 working days"),
+                Strictness.FULL))
+        .isOne();
+    assertThat(unexplained(waiting, Strictness.FULL)).isOne();
+    assertThat(unexplained(waiting, Strictness.STRICT)).as("a released API version").isZero();
+    assertThat(unexplained(remove(waiting, "departures cover"), Strictness.FULL))
+        .as("a stored draft")
+        .isZero();
+    assertThat(unexplained(waiting.replace("Only deaths.", "Both."), Strictness.FULL))
+        .as("rewritten in the text")
+        .isZero();
+    assertThat(departures(explain(waiting, "We log it first.")))
+        .extracting(Departure::reason)
+        .containsExactly(Optional.of("Only deaths. We log it first."));
+  }
+
+  private static int unexplained(String draft, Strictness strictness) {
+    return new YamlPolicyTexts().unexplainedDepartures(BASE, draft, strictness).size();
+  }
+
+  private static String explain(String draft, String reason) {
+    DraftQuestions questions = DraftQuestions.about(compare(BASE, draft));
+    return questions
+        .apply(
+            new PolicyText(draft, ""),
+            Map.of(questions.all().get(0).id(), new DraftQuestion.Answer("", reason)))
+        .text();
   }
 
   @Test

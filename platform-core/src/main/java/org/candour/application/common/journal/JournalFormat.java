@@ -30,9 +30,11 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.SealedTypes;
 import org.candour.application.common.command.StoredNames;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
@@ -133,12 +135,14 @@ public final class JournalFormat {
             .addMixIn(Sitting.class, SittingMixin.class)
             .addMixIn(PublicationEvent.ReleasePrepared.class, ThemesMixin.class)
             .addMixIn(PublicationCommand.PrepareRelease.class, PrepareReleaseMixin.class)
+            .addMixIn(DecisionEvent.DecisionMade.class, DecisionMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
             .addMixIn(ScrutinyEvent.ScrutinyNoted.class, ScrutinyNoteMixin.class)
             .addMixIn(ScrutinyCommand.NoteScrutiny.class, ScrutinyNoteMixin.class)
             .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
+            .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
@@ -218,6 +222,12 @@ public final class JournalFormat {
     Optional<Long> notice();
   }
 
+  /** Omits an empty list of members, to match entries written before the field existed. */
+  interface DecisionMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<Attendee> agreedBy();
+  }
+
   /** Omits a missing subject, to match notes written before the field existed. */
   interface ScrutinyNoteMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -228,6 +238,12 @@ public final class JournalFormat {
   interface ReportSubmittedMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Integer> layout();
+  }
+
+  /** Omits empty answers, to match requests serialised before the field existed. */
+  interface SaveSectionMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, String> answers();
   }
 
   /** Omits an absent audit, to match entries written before the field existed. */

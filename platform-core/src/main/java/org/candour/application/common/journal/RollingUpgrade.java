@@ -2,6 +2,7 @@ package org.candour.application.common.journal;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
@@ -9,6 +10,7 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -30,10 +32,14 @@ public final class RollingUpgrade {
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 
+  private static final Reason UPGRADING =
+      Reason.integrity("upgrade", "This cannot be recorded while the service is being upgraded.")
+          .withRemedy("Try again in a few minutes.");
+
   private RollingUpgrade() {}
 
   static void requireReadable(JournalEntry entry, Store.Tx tx) {
-    boolean isNew = NEW_EVENTS.contains(entry.event().getClass());
+    boolean isNew = NEW_EVENTS.contains(entry.event().getClass()) || answersInReport(entry.event());
     if (isNew) {
       requireStopped(PREVIOUS_READINESS_LEASE, tx);
     }
@@ -44,22 +50,24 @@ public final class RollingUpgrade {
 
   /** Refuses a policy while a node that cannot parse it is serving. */
   public static void requireReadable(Framework policy, Store.Tx tx) {
-    boolean isNew = policy.declaresMeanings();
-    if (isNew) {
-      requireStopped(PREVIOUS_READINESS_LEASE, tx);
+    if (refusal(policy, tx).isPresent()) {
+      throw RollbackException.refused(UPGRADING);
     }
-    if (isNew || Version1Additions.areUsedBy(policy)) {
-      requireStopped(OLDEST_READINESS_LEASE, tx);
-    }
+  }
+
+  /** Returns why a policy cannot be stored yet, if a node that cannot parse it is serving. */
+  public static Optional<Reason> refusal(Framework policy, Store.Tx tx) {
+    boolean isNew = policy.edition().usesNewLanguage();
+    boolean waits =
+        (isNew && isServing(PREVIOUS_READINESS_LEASE, tx))
+            || ((isNew || Version1Additions.areUsedBy(policy))
+                && isServing(OLDEST_READINESS_LEASE, tx));
+    return waits ? Optional.of(UPGRADING) : Optional.empty();
   }
 
   private static void requireStopped(String lease, Store.Tx tx) {
     if (isServing(lease, tx)) {
-      Reason reason =
-          Reason.integrity(
-                  "upgrade", "This cannot be recorded while the service is being upgraded.")
-              .withRemedy("Try again in a few minutes.");
-      throw RollbackException.refused(reason);
+      throw RollbackException.refused(UPGRADING);
     }
   }
 
@@ -69,5 +77,12 @@ public final class RollingUpgrade {
         Math.min(
             ManagementFactory.getRuntimeMXBean().getUptime(), LONGEST_PROBE_INTERVAL.toMillis());
     return tx.repository(LeaseRepository.class).wasHeldWithin(lease, Duration.ofMillis(millis));
+  }
+
+  /** Release 1.0.0 would print the report without these answers. */
+  private static boolean answersInReport(JournalEvent event) {
+    return event instanceof ReportEvent.ReportSectionSaved
+        && event.answers().keySet().stream()
+            .anyMatch(key -> key.startsWith(ReportEvent.ReportSectionSaved.ANSWER));
   }
 }

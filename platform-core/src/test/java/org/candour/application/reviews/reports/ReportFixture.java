@@ -9,6 +9,7 @@ import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -20,12 +21,14 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.documents.Gaps;
 import org.candour.persistence.TestStore;
 
 /** A decided case in the fictional partnership, whose policy has a report with seven headings. */
@@ -46,11 +49,12 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
     ReportTemplate report =
         new ReportTemplate(
             "Outcome report",
-            "National Panel",
+            new Owner.Outside("National Panel", true),
             Optional.of("panel@example.org"),
             Optional.of("summary"),
             List.of("what-next"),
             List.of("notice"),
+            Optional.empty(),
             Optional.empty(),
             List.of(
                 section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
@@ -78,7 +82,8 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             plain.otherwise(),
             plain.mails(),
             Optional.of(report),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   private static ReportTemplate.Section section(
@@ -103,6 +108,15 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
 
   public TenantUser user(String person) {
     return decided.at().user(person);
+  }
+
+  CaseView caseView() {
+    return casework().cases().view(user("manager"), decided.reference()).orElseThrow();
+  }
+
+  List<String> gaps() {
+    CaseView view = caseView();
+    return Gaps.in(view.assessment(), view.history()).stream().map(Gaps.Gap::description).toList();
   }
 
   ReportView view(String person) {

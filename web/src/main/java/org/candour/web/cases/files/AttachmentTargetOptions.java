@@ -57,7 +57,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
                 caseView
                     .assessment()
                     .review(parts[0])
-                    .flatMap(review -> ReviewDocument.find(review.type(), id)))
+                    .flatMap(review -> ReviewDocument.attachedAt(review.type(), parts[1], id)))
         .map(document -> option(picked, document.name()));
   }
 
@@ -96,7 +96,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
             action ->
                 targets.add(
                     option(review.review() + "/" + action.action(), describe(action.action()))));
-    review.steps().stream()
+    review.stepsAsDrawn().stream()
         .filter(step -> BEGUN.contains(step.state()))
         .forEach(step -> targets.addAll(of(step, review, caseView)));
     return targets;

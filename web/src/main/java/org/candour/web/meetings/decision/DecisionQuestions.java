@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.reviews.reports.RecordedAnswers;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DecisionOption;
@@ -19,7 +20,6 @@ import org.candour.web.reviews.documents.StepDocuments;
 /** The questions of a decision, as they are laid out and read on the meeting's page. */
 record DecisionQuestions(DecisionForm form) {
   private static final String SUGGESTED = "suggested-";
-  private static final String REASONS = "reasons";
 
   /** Returns those that are asked for an outcome. */
   List<PathwayQuestion> forOutcome(String option) {
@@ -93,14 +93,13 @@ record DecisionQuestions(DecisionForm form) {
             StepDocuments.question(form.view(), form.review().review(), question, data, errors);
     List<PathwayQuestion> all = all();
     Map<String, String> suggestions = suggestions();
-    List<PathwayQuestion> criteria =
-        all.stream().takeWhile(DecisionQuestions::isCriterion).toList();
+    List<PathwayQuestion> criteria = all.stream().takeWhile(this::isCriterion).toList();
     List<PathwayQuestion> rest = all.subList(criteria.size(), all.size());
     return new DecisionPage.Questions(
         criteria.stream().map(toView).toList(),
         rest.stream()
             .filter(question -> !suggestions.containsKey(question.field().id()))
-            .sorted(Comparator.comparing(question -> !question.field().id().equals(REASONS)))
+            .sorted(Comparator.comparing(question -> question.field().meaning() != Meaning.REASONS))
             .map(question -> asked(question, toView.apply(question)))
             .toList(),
         rest.stream()
@@ -116,8 +115,10 @@ record DecisionQuestions(DecisionForm form) {
             .toList());
   }
 
-  private static boolean isCriterion(PathwayQuestion question) {
-    return question.field().kind() == FieldKind.YES_NO
+  private boolean isCriterion(PathwayQuestion question) {
+    FieldKind kind = question.field().kind();
+    boolean isFact = form.view().framework().facts().containsKey(question.field().id());
+    return (kind == FieldKind.YES_NO || (isFact && kind == FieldKind.CHOICE))
         && question.onlyFor().isEmpty()
         && question.mustBe().isEmpty();
   }

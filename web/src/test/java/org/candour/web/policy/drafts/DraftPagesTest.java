@@ -329,6 +329,8 @@ class DraftPagesTest {
                     Set.of(),
                     List.of("Notice: 5 → 50 working days"),
                     Optional.empty(),
+                    Optional.empty(),
+                    Set.of(),
                     false)),
             List.of(
                 new ChangeLine(
@@ -615,7 +617,8 @@ class DraftPagesTest {
             List.of(new QuestionView(1, question, "", "", "A & B", "")),
             0,
             false,
-            false);
+            false,
+            0);
     SubmitDraftPage view =
         SubmitDraftPage.of(
             caller(),
