@@ -7,24 +7,11 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.journal.CaseLinkEvent;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
-import org.candour.domain.journal.CommissionEvent;
-import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
-import org.candour.domain.journal.ErasureEvent.ValuesErased;
-import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
-import org.candour.domain.journal.PublicationEvent;
-import org.candour.domain.journal.ReportEvent;
-import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReturnEvent;
-import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
@@ -64,16 +51,12 @@ final class CorrectionValidator {
               .withRemedy("Add a new entry for what happened."));
     }
     validateValue(corrected, known.get().event(), context, result);
-    requireEffect(corrected, known.get().event(), result);
+    requireEffect(corrected, known.get().event(), context, result);
   }
 
   private static void requireEffect(
-      Corrected corrected, JournalEvent event, ValidationResult result) {
-    boolean fixed =
-        event instanceof Corrected
-            || event instanceof ValuesErased
-            || event instanceof AttendanceCorrected
-            || event instanceof CaseOpened;
+      Corrected corrected, JournalEvent event, CaseContext context, ValidationResult result) {
+    boolean fixed = new Correctability(event, context.assessment()).isBookkeeping();
     if (fixed && !corrected.field().equals(Corrected.WITHDRAWN)) {
       result.addStrictRefusal(
           Reason.integrity("place", "That entry cannot be corrected.")
@@ -141,100 +124,10 @@ final class CorrectionValidator {
 
   private static void validateValue(
       Corrected corrected, JournalEvent event, CaseContext context, ValidationResult result) {
-    if (event instanceof RetentionEvent) {
-      result.addViolation(
-          Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
-              .withRemedy("Lift the legal hold, or place a new one."));
-      return;
-    }
-    if (event instanceof CaseLinkEvent) {
-      result.addViolation(
-          Reason.integrity("place", "That entry cannot be corrected in the history."));
-      return;
-    }
-    if (event instanceof AuditEvent) {
-      result.addViolation(
-          Reason.integrity("place", "An audit cannot be corrected in the history.")
-              .withRemedy("Make the change under “Audit” instead."));
-      return;
-    }
-    if (event instanceof FamilyEvent) {
-      result.addViolation(
-          Reason.integrity("place", "The family’s details cannot be corrected in the history.")
-              .withRemedy("Change or remove the person in the family instead."));
-      return;
-    }
-    if (event instanceof ContactEvent.ContactDetailsRecorded
-        || event instanceof ContactEvent.FamilyContactNamed) {
-      result.addViolation(
-          Reason.integrity("place", "Contact details cannot be corrected in the history.")
-              .withRemedy("Change them on the family contact page instead."));
-      return;
-    }
-    if (event instanceof ReturnEvent && !corrected.field().equals(Corrected.WITHDRAWN)) {
-      result.addViolation(
-          Reason.integrity("field", "This entry cannot be changed in the history.")
-              .withRemedy("Withdraw it and record it again."));
-      return;
-    }
-    if (event instanceof ContactEvent && !corrected.field().equals(Corrected.WITHDRAWN)) {
-      result.addViolation(
-          Reason.integrity("field", "A record of contact cannot be changed.")
-              .withRemedy("Withdraw it and record it again."));
-      return;
-    }
-    if (event instanceof CommissionEvent.ReviewerAppointed
-        || event instanceof CommissionEvent.ReviewerRemoved) {
-      result.addViolation(
-          Reason.integrity("place", "A reviewer’s appointment cannot be corrected in the history.")
-              .withRemedy("End the appointment, or make a new one."));
-      return;
-    }
-    if (event instanceof CommissionEvent && event.answers().containsKey(corrected.field())) {
-      result.addViolation(
-          Reason.integrity("field", "The answers in this entry cannot be changed.")
-              .withRemedy("Withdraw the entry and record it again."));
-      return;
-    }
-    if (event instanceof LearningEvent learning
-        && !(corrected.field().equals(Corrected.WITHDRAWN) && learning.canBeWithdrawn())) {
-      result.addViolation(
-          Reason.integrity("field", "This entry cannot be changed in the history.")
-              .withRemedy(
-                  learning.canBeWithdrawn()
-                      ? "Withdraw it and record it again."
-                      : "Change it on the Actions and learning tab."));
-      return;
-    }
-    if (event instanceof PublicationEvent) {
-      result.addViolation(
-          Reason.integrity("place", "The history of a publication cannot be corrected.")
-              .withRemedy("Publish a corrected edition, or withdraw the publication."));
-      return;
-    }
-    if (ScrutinyAuditValidator.isFixed(event, context)) {
-      result.addViolation(
-          Reason.integrity("place", "A scrutineer’s audit cannot be corrected in the history.")
-              .withRemedy(
-                  "The scrutineer can change a draft on the audit’s pages. A submitted report is final."));
-      return;
-    }
-    if (event instanceof ReportEvent) {
-      result.addViolation(
-          Reason.integrity("place", "The history of a report cannot be corrected.")
-              .withRemedy("Edit the report and send it for sign-off again."));
-      return;
-    }
-    if (event instanceof GoesByVersion) {
-      result.addViolation(
-          Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
-              .withRemedy("Publish a corrected version and move the case to it."));
-      return;
-    }
-    if (event.attachedFile().isPresent() && event.answers().containsKey(corrected.field())) {
-      result.addViolation(
-          Reason.integrity("field", "An attached file cannot be changed or renamed.")
-              .withRemedy("Attach the correct file as a new version, or withdraw this one."));
+    Optional<Reason> fixed =
+        new Correctability(event, context.assessment()).refusal(corrected.field());
+    if (fixed.isPresent()) {
+      result.addViolation(fixed);
       return;
     }
     corrected.answers().keySet().stream()
@@ -245,11 +138,15 @@ final class CorrectionValidator {
                     Reason.input(id, "You can only correct one answer at a time.")
                         .withRemedy("Correct “" + labelOf(id, event, context) + "” separately.")));
     if (corrected.field().equals(Corrected.WITHDRAWN)) {
-      validateWithdrawal(event, result);
-    } else if (corrected.field().equals(Corrected.HAPPENED)) {
+      return;
+    }
+    if (corrected.field().equals(Corrected.HAPPENED)) {
       validateEventTime(corrected.answers(), context, result);
     } else if (questions(event, context).stream()
-        .anyMatch(a -> a.isDocument() && a.field().id().equals(corrected.field()))) {
+        .anyMatch(
+            a ->
+                a.field().id().equals(corrected.field())
+                    && !new Correctability(event, context.assessment()).allows(a.field()))) {
       result.addViolation(
           Reason.integrity(
                   "field", "The version of a document that an entry names cannot be changed.")
@@ -327,25 +224,6 @@ final class CorrectionValidator {
         .map(review -> review.type().id())
         .flatMap(context.framework()::pathway)
         .flatMap(type -> type.step(key.step()));
-  }
-
-  private static void validateWithdrawal(JournalEvent event, ValidationResult result) {
-    boolean never =
-        event instanceof CaseOpened
-            || event instanceof ReviewOpened
-            || event instanceof Corrected
-            || event instanceof AttendanceCorrected;
-    if (never) {
-      result.addViolation(
-          Reason.integrity(
-                  "field",
-                  "You cannot withdraw a correction, or the entry that opened a case or review.")
-              .withRemedy("Make a further correction instead."));
-    }
-    if (event instanceof ValuesErased) {
-      result.addViolation(
-          Reason.integrity("field", "An erasure is permanent and cannot be withdrawn."));
-    }
   }
 
   private static void validateEventTime(

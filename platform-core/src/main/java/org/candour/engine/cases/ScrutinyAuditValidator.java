@@ -9,6 +9,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -48,12 +49,11 @@ final class ScrutinyAuditValidator {
   }
 
   /** Whether an entry is part of an audit, which no one may correct or withdraw. */
-  static boolean isFixed(JournalEvent event, CaseContext context) {
+  static boolean isFixed(JournalEvent event, Assessment assessment) {
     Optional<String> step = stepOf(event);
     return event instanceof ScrutinyAuditEvent
         || (step.isPresent()
-            && context
-                .assessment()
+            && assessment
                 .matter()
                 .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
                 .equals(step));

@@ -58,16 +58,11 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
     return entry.entry();
   }
 
-  /**
-   * Returns the correctable fields. An attachment has none: it is withdrawn or superseded by a new
-   * version.
-   */
+  /** Returns the answers that can be corrected. */
   private List<Field> fields() {
-    return originalEntry().event().attachedFile().isPresent()
-        ? List.of()
-        : Stream.concat(view.formatter().fields(originalEntry()).stream(), missingFields())
-            .filter(field -> !isLong(answer(field)))
-            .toList();
+    return Stream.concat(view.formatter().fields(originalEntry()).stream(), missingFields())
+        .filter(field -> entry.mayChange(field) && !isLong(answer(field)))
+        .toList();
   }
 
   /** Returns the required answers that an older API client left out. */
@@ -109,7 +104,9 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   /** Returns the choice of what to correct. */
   Control<String> selection() {
     List<String> correctable = new ArrayList<>(fields().stream().map(Field::id).toList());
-    correctable.add(Corrected.HAPPENED);
+    if (entry.mayChangeTime()) {
+      correctable.add(Corrected.HAPPENED);
+    }
     if (entry.mayBeWithdrawn()) {
       correctable.add(Corrected.WITHDRAWN);
     }
@@ -180,11 +177,9 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
 
   private List<Pick> picks() {
     List<Pick> picks = new ArrayList<>();
-    if (entry.mayChangeAnswers()) {
-      fields()
-          .forEach(
-              f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
-    }
+
+    fields()
+        .forEach(f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
     if (entry.mayChangeTime()) {
       picks.add(pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().when()));
     }

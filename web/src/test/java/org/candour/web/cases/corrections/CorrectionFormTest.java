@@ -19,6 +19,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
@@ -29,6 +30,7 @@ import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,28 @@ class CorrectionFormTest {
     CorrectionForm form = form(view, opening, "field", "withdrawn").orElseThrow();
     assertFalse(form.withdraws());
     assertEquals(1, errors(form).size());
+  }
+
+  @Test
+  void offers_only_to_withdraw_a_request_for_more_time_as_the_engine_allows() {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    JournalEvent asked =
+        new ReturnEvent.MoreTimeAsked(
+            "review-1",
+            "returns",
+            "police",
+            java.time.LocalDate.of(2026, 3, 9),
+            Map.of("reason", new Value.Text("Our records are archived.")));
+    CorrectableEntry entry =
+        new CorrectableEntry(view, entry(view, ReviewEvent.ReviewOpened.class).withEvent(asked));
+
+    assertThat(List.of("reason", "happened", "withdrawn"))
+        .filteredOn(
+            field -> {
+              FormData chosen = TestPageRenderer.formData("field", field);
+              return new CorrectionForm(view, entry, chosen).selection().find(chosen).isPresent();
+            })
+        .containsExactly("withdrawn");
   }
 
   @Test
@@ -208,8 +232,7 @@ class CorrectionFormTest {
             new JournalEntry(
                 opening.subject(), 99, opening.metadata(), recorded, opening.verdict()));
 
-    assertTrue(new CorrectableEntry(view, opening).mayChangeAnswers());
-    assertFalse(finding.mayChangeAnswers());
+    assertTrue(new CorrectableEntry(view, opening).mayChangeTime());
     assertFalse(finding.mayChangeTime());
     assertTrue(finding.mayBeWithdrawn());
   }

@@ -1,0 +1,152 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+
+/** Says which parts of an entry can be corrected. The validator and the pages both ask it. */
+public record Correctability(JournalEvent event, Assessment assessment) {
+  /**
+   * Whether an answer, {@link Corrected#HAPPENED} or {@link Corrected#WITHDRAWN} can be corrected.
+   */
+  public boolean allows(String field) {
+    return !isBookkeeping() && refusal(field).isEmpty();
+  }
+
+  /** Whether an answer can be replaced. The version of a document that an entry names cannot. */
+  public boolean allows(Field answer) {
+    return answer.kind() != FieldKind.DOCUMENT && allows(answer.id());
+  }
+
+  /** Whether correcting it would have no effect. Early API versions may still do so. */
+  boolean isBookkeeping() {
+    return event instanceof Corrected
+        || event instanceof ValuesErased
+        || event instanceof AttendanceCorrected
+        || event instanceof CaseOpened;
+  }
+
+  Optional<Reason> refusal(String field) {
+    if (event instanceof RetentionEvent) {
+      return Optional.of(
+          Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
+              .withRemedy("Lift the legal hold, or place a new one."));
+    }
+    if (event instanceof CaseLinkEvent) {
+      return Optional.of(
+          Reason.integrity("place", "That entry cannot be corrected in the history."));
+    }
+    if (event instanceof AuditEvent) {
+      return Optional.of(
+          Reason.integrity("place", "An audit cannot be corrected in the history.")
+              .withRemedy("Make the change under “Audit” instead."));
+    }
+    if (event instanceof FamilyEvent) {
+      return Optional.of(
+          Reason.integrity("place", "The family’s details cannot be corrected in the history.")
+              .withRemedy("Change or remove the person in the family instead."));
+    }
+    if (event instanceof ContactEvent.ContactDetailsRecorded
+        || event instanceof ContactEvent.FamilyContactNamed) {
+      return Optional.of(
+          Reason.integrity("place", "Contact details cannot be corrected in the history.")
+              .withRemedy("Change them on the family contact page instead."));
+    }
+    if (event instanceof ReturnEvent && !field.equals(Corrected.WITHDRAWN)) {
+      return Optional.of(
+          Reason.integrity("field", "This entry cannot be changed in the history.")
+              .withRemedy("Withdraw it and record it again."));
+    }
+    if (event instanceof ContactEvent && !field.equals(Corrected.WITHDRAWN)) {
+      return Optional.of(
+          Reason.integrity("field", "A record of contact cannot be changed.")
+              .withRemedy("Withdraw it and record it again."));
+    }
+    if (event instanceof CommissionEvent.ReviewerAppointed
+        || event instanceof CommissionEvent.ReviewerRemoved) {
+      return Optional.of(
+          Reason.integrity("place", "A reviewer’s appointment cannot be corrected in the history.")
+              .withRemedy("End the appointment, or make a new one."));
+    }
+    if (event instanceof CommissionEvent && event.answers().containsKey(field)) {
+      return Optional.of(
+          Reason.integrity("field", "The answers in this entry cannot be changed.")
+              .withRemedy("Withdraw the entry and record it again."));
+    }
+    if (event instanceof LearningEvent learning
+        && !(field.equals(Corrected.WITHDRAWN) && learning.canBeWithdrawn())) {
+      return Optional.of(
+          Reason.integrity("field", "This entry cannot be changed in the history.")
+              .withRemedy(
+                  learning.canBeWithdrawn()
+                      ? "Withdraw it and record it again."
+                      : "Change it on the Actions and learning tab."));
+    }
+    if (event instanceof PublicationEvent) {
+      return Optional.of(
+          Reason.integrity("place", "The history of a publication cannot be corrected.")
+              .withRemedy("Publish a corrected edition, or withdraw the publication."));
+    }
+    if (ScrutinyAuditValidator.isFixed(event, assessment)) {
+      return Optional.of(
+          Reason.integrity("place", "A scrutineer’s audit cannot be corrected in the history.")
+              .withRemedy(
+                  "The scrutineer can change a draft on the audit’s pages. A submitted report is final."));
+    }
+    if (event instanceof ReportEvent) {
+      return Optional.of(
+          Reason.integrity("place", "The history of a report cannot be corrected.")
+              .withRemedy("Edit the report and send it for sign-off again."));
+    }
+    if (event instanceof GoesByVersion) {
+      return Optional.of(
+          Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
+              .withRemedy("Publish a corrected version and move the case to it."));
+    }
+    if (event.attachedFile().isPresent() && event.answers().containsKey(field)) {
+      return Optional.of(
+          Reason.integrity("field", "An attached file cannot be changed or renamed.")
+              .withRemedy("Attach the correct file as a new version, or withdraw this one."));
+    }
+    return field.equals(Corrected.WITHDRAWN) ? refusalOfWithdrawal() : Optional.empty();
+  }
+
+  private Optional<Reason> refusalOfWithdrawal() {
+    boolean never =
+        event instanceof CaseOpened
+            || event instanceof ReviewOpened
+            || event instanceof Corrected
+            || event instanceof AttendanceCorrected;
+    if (never) {
+      return Optional.of(
+          Reason.integrity(
+                  "field",
+                  "You cannot withdraw a correction, or the entry that opened a case or review.")
+              .withRemedy("Make a further correction instead."));
+    }
+    if (event instanceof ValuesErased) {
+      return Optional.of(
+          Reason.integrity("field", "An erasure is permanent and cannot be withdrawn."));
+    }
+    return Optional.empty();
+  }
+}
