@@ -85,7 +85,8 @@ paths:
       tags: [subject-access]
       summary: Download the redacted copy
       description: >
-        The same documents without the chosen names. Attachments are left out and listed in the index. Business unit
+        The same documents without other people's recorded details, safety warnings, anything restricted or the chosen
+        names. The preview lists what is left out. Attachments are left out and listed in the index. Business unit
         only. Recorded in the access log, without the names.
       requestBody:
         required: true
@@ -690,6 +691,15 @@ components:
       properties:
         id: { type: string, maxLength: 200, description: The id of a search result. }
         include: { type: string, enum: [whole, extracts], description: Extracts are the passages and files that name the person. A meeting can only be included as extracts. }
+        requester: { type: string, maxLength: 200, description: "Whose data was requested: an id from the preview's `people`, or `none`." }
+    BundleInclusion:
+      type: object
+      description: Something to put back in the redacted copy. The access log records the choice when that copy is downloaded.
+      required: [id, reason]
+      additionalProperties: false
+      properties:
+        id: { type: string, maxLength: 200, description: "An id from the preview's `leftOut`." }
+        reason: { type: string, enum: [consent, already-known, own-data, reasonable] }
     BundleSelection:
       type: object
       required: [names, records]
@@ -699,6 +709,7 @@ components:
         born: { $ref: "#/components/schemas/GivenDay" }
         records: { type: array, minItems: 1, maxItems: 500, items: { $ref: "#/components/schemas/ChosenRecord" } }
         omitFiles: { type: array, maxItems: 100, description: The ids of files to leave out., items: { type: string, maxLength: 200 } }
+        disclose: { type: array, maxItems: 100, items: { $ref: "#/components/schemas/BundleInclusion" } }
     RedactedBundleSelection:
       type: object
       required: [names, records, redact]
@@ -708,7 +719,8 @@ components:
         born: { $ref: "#/components/schemas/GivenDay" }
         records: { type: array, minItems: 1, maxItems: 500, items: { $ref: "#/components/schemas/ChosenRecord" } }
         omitFiles: { type: array, maxItems: 100, description: The ids of files to leave out., items: { type: string, maxLength: 200 } }
-        redact: { type: array, minItems: 1, maxItems: 100, description: The names to remove., items: { type: string, maxLength: 200 } }
+        redact: { type: array, maxItems: 100, description: Further names to remove. It may be empty., items: { type: string, maxLength: 200 } }
+        disclose: { type: array, maxItems: 100, items: { $ref: "#/components/schemas/BundleInclusion" } }
     BundlePreview:
       x-record: org.candour.api.records.subjectaccess.SubjectAccessResource$PreviewResponse
       properties:
@@ -716,6 +728,17 @@ components:
         professionals: { description: "The partnership's people who are named in the chosen text." }
         omissions: { description: "Material that belongs to the chosen records but must be checked manually." }
         otherSubjects: { description: "For each other subject of a chosen case, the entries that are about them or name them." }
+        leftOut: { description: "What the redacted copy leaves out unless it is in `disclose`." }
+    BundlePeople:
+      x-record: org.candour.application.records.subjectaccess.BundlePreview$People
+      properties:
+        requester: { description: "Absent if it is not known which candidate is the requester, so that everyone's details are left out." }
+    BundlePerson:
+      x-record: org.candour.application.records.subjectaccess.BundlePreview$Person
+    BundleLeftOut:
+      x-record: org.candour.application.records.subjectaccess.BundlePreview$LeftOut
+      properties:
+        belongsTo: { description: The title of its record. }
     BundleFile:
       x-record: org.candour.application.records.subjectaccess.BundlePreview$FileLine
       properties:

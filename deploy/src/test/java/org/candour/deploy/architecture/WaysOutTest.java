@@ -69,7 +69,8 @@ class WaysOutTest {
   @Test
   void no_feature_has_a_check_of_its_own() {
     assertThat(callers(IdentifierSearch.class, "<init>"))
-        .containsExactlyInAnyOrder("DisclosureCheck", "ErasedWords", "SharedTexts");
+        .containsExactlyInAnyOrder(
+            "DisclosureCheck", "ErasedWords", "SharedTexts", "DetailSearch", "NameRedactor");
     // An audit's entry holds no text: it only marks its report as printed from the record.
     assertThat(callers(ReportEvent.ReportFiguresFrozen.class, "<init>"))
         .containsExactlyInAnyOrder("FigureFreezer", "AuditReportService");

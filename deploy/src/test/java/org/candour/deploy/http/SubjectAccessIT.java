@@ -47,7 +47,7 @@ class SubjectAccessIT extends AbstractHttpTestCase {
   }
 
   @Test
-  void is_in_the_api_and_gives_no_redacted_copy_without_names() {
+  void is_in_the_api_and_refuses_to_include_an_unknown_item() {
     RawHttpUser team = businessUnit().waitingForRateLimits();
     String selection =
         "{'names': ['Tom Ferris'], 'records': [{'id': '" + PERSON + "', 'include': 'whole'}]";
@@ -56,7 +56,11 @@ class SubjectAccessIT extends AbstractHttpTestCase {
         .contains(PERSON);
     assertThat(team.api("POST", API + "/preview", selection + "}").status()).isEqualTo(200);
     assertThat(team.api("POST", API + "/bundle", selection + "}").status()).isEqualTo(200);
-    assertThat(team.api("POST", API + "/redacted-bundle", selection + "}").status()).isEqualTo(400);
+    assertThat(team.api("POST", API + "/redacted-bundle", selection + ", 'redact': []}").status())
+        .isEqualTo(200);
+    String unknown = ", 'redact': [], 'disclose': [{'id': 'unknown', 'reason': 'consent'}]}";
+    assertThat(team.api("POST", API + "/redacted-bundle", selection + unknown).status())
+        .isEqualTo(400);
     assertThat(
             team.api("POST", API + "/redacted-bundle", selection + ", 'redact': ['Sam Reed']}")
                 .status())

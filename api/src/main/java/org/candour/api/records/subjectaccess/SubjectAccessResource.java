@@ -9,6 +9,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.subjectaccess.Bundle;
 import org.candour.application.records.subjectaccess.BundlePreview;
+import org.candour.application.records.subjectaccess.InclusionReason;
 import org.candour.application.records.subjectaccess.NameRedactor;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
@@ -46,7 +48,9 @@ public class SubjectAccessResource extends AbstractResource {
       List<String> names,
       List<String> professionals,
       List<String> omissions,
-      List<String> otherSubjects)
+      List<String> otherSubjects,
+      List<BundlePreview.People> people,
+      List<BundlePreview.LeftOut> leftOut)
       implements JsonResponse {}
 
   /** One page of the records that mention a person. */
@@ -69,16 +73,15 @@ public class SubjectAccessResource extends AbstractResource {
   @Produces(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
   public PreviewResponse preview(JsonRequest json) {
-    BundlePreview preview =
-        subjectAccessService
-            .preview(businessUnit(), selection(json))
-            .orElseThrow(ProblemException::notFound);
+    BundlePreview preview = checkedPreview(businessUnit(), selection(json), json);
     return new PreviewResponse(
         preview.files(),
         preview.names(),
         preview.professionals(),
         preview.omissions(),
-        preview.otherSubjects());
+        preview.otherSubjects(),
+        preview.people(),
+        preview.leftOut());
   }
 
   /** The full bundle. */
@@ -87,7 +90,8 @@ public class SubjectAccessResource extends AbstractResource {
   @Produces(Bundle.TYPE)
   @RateLimited(RateLimit.EXPORT)
   public Response bundle(JsonRequest json) {
-    return download(businessUnit(), selection(json), List.of());
+    TenantUser user = businessUnit();
+    return download(subjectAccessService.bundle(user, checkedSelection(user, json), attachments));
   }
 
   /**
@@ -100,19 +104,46 @@ public class SubjectAccessResource extends AbstractResource {
   public Response redactedBundle(JsonRequest json) {
     TenantUser user = businessUnit();
     List<String> redact = List.copyOf(json.texts("redact"));
-    if (redact.isEmpty()) {
-      json.addError("redact", "is missing.", "Send at least one name.");
-    }
+
     NameRedactor.problemWith(redact)
         .ifPresent(problem -> json.addError("redact", "is not valid.", problem + "."));
-    return download(user, selection(json), redact);
+    return download(subjectAccessService.redactedCopy(user, checkedSelection(user, json), redact));
   }
 
-  private Response download(TenantUser user, Selection selection, List<String> redact) {
-    return subjectAccessService
-        .bundle(user, selection, redact, attachments)
-        .map(DownloadResponses::bundle)
-        .orElseThrow(ProblemException::notFound);
+  private Selection checkedSelection(TenantUser user, JsonRequest json) {
+    Selection selection = selection(json);
+    if (!selection.requesters().isEmpty() || !selection.inclusions().isEmpty()) {
+      checkedPreview(user, selection, json);
+    }
+    return selection;
+  }
+
+  /** Refuses a choice of a person or an item that the records do not have. */
+  private BundlePreview checkedPreview(TenantUser user, Selection selection, JsonRequest json) {
+    BundlePreview preview =
+        subjectAccessService.preview(user, selection).orElseThrow(ProblemException::notFound);
+    if (!preview.people().stream()
+        .allMatch(people -> people.requester().map(people::accepts).orElse(true))) {
+      json.addError(
+          "records",
+          "has a requester who is not in that record.",
+          "Send an id from the preview’s “people”, or “none”.");
+    }
+    if (!preview.leftOut().stream()
+        .map(BundlePreview.LeftOut::id)
+        .toList()
+        .containsAll(selection.inclusions().keySet())) {
+      json.addError(
+          "disclose",
+          "has an item that is not left out.",
+          "Send ids from the preview’s “leftOut”.");
+    }
+    json.validate();
+    return preview;
+  }
+
+  private static Response download(Optional<Bundle> bundle) {
+    return bundle.map(DownloadResponses::bundle).orElseThrow(ProblemException::notFound);
   }
 
   private TenantUser businessUnit() {
@@ -135,17 +166,28 @@ public class SubjectAccessResource extends AbstractResource {
 
   private static Selection selection(JsonRequest json) {
     Map<RecordId, Selection.Scope> records = new LinkedHashMap<>();
-    json.objects("records", SubjectAccessResource::choice).stream()
+    Map<RecordId, String> requesters = new HashMap<>();
+    json.objects("records", record -> choice(record, requesters)).stream()
         .flatMap(Optional::stream)
         .forEach(choice -> records.put(choice.getKey(), choice.getValue()));
     if (records.isEmpty() || records.size() > Selection.MAX_RECORDS) {
       json.addError("records", "is not valid.", "Send 1 to " + Selection.MAX_RECORDS + " records.");
     }
     Set<String> omitted = json.texts("omitFiles");
-    return new Selection(query(json), records, omitted);
+    Map<String, InclusionReason> inclusions = new HashMap<>();
+    json.objects(
+            "disclose",
+            item ->
+                Map.entry(
+                    item.text("id"),
+                    item.oneOf(
+                        "reason", WireCodes.all(InclusionReason.class), InclusionReason.CONSENT)))
+        .forEach(item -> inclusions.put(item.getKey(), item.getValue()));
+    return new Selection(query(json), records, omitted, requesters, inclusions);
   }
 
-  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(JsonRequest json) {
+  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(
+      JsonRequest json, Map<RecordId, String> requesters) {
     Optional<RecordId> id = RecordId.parse(json.text("id"));
     Selection.Scope scope =
         json.oneOf("include", WireCodes.all(Selection.Scope.class), Selection.Scope.EXTRACTS);
@@ -154,6 +196,8 @@ public class SubjectAccessResource extends AbstractResource {
     } else if (id.get().kind() == RecordId.Kind.MEETING && scope == Selection.Scope.WHOLE) {
       json.addError("include", "cannot be “whole” for a meeting.", "Send “extracts”.");
     }
+    json.optionalText("requester")
+        .ifPresent(person -> id.ifPresent(record -> requesters.put(record, person)));
     return id.map(parsed -> Map.entry(parsed, scope));
   }
 }

@@ -395,6 +395,33 @@ class PublicReferralTest {
     assertThat(recordsAbout("Una Birch")).containsExactly("case:" + reference);
   }
 
+  @Test
+  void has_a_redacted_copy_without_the_referrer() {
+    var id = new RecordId(RecordId.Kind.REFERRAL, desk.sent("A fall."));
+    var selection =
+        new Selection(
+            new PersonQuery(List.of("Una Birch"), Optional.empty()),
+            Map.of(id, Selection.Scope.WHOLE),
+            Set.of());
+    var service = desk.casework.subjectAccess();
+
+    assertThat(
+            service
+                .bundle(desk.user("mo"), selection, desk.attachments)
+                .orElseThrow()
+                .documents()
+                .toString())
+        .contains("@", "Referrer’s name");
+    assertThat(
+            service
+                .redactedCopy(desk.user("mo"), selection, List.of())
+                .orElseThrow()
+                .documents()
+                .toString())
+        .contains("A fall.")
+        .doesNotContain("@", "Referrer’s name");
+  }
+
   private List<String> bundledFiles(String referral, List<String> redact) throws IOException {
     var selection =
         new Selection(
@@ -402,9 +429,10 @@ class PublicReferralTest {
             Map.of(new RecordId(RecordId.Kind.REFERRAL, referral), Selection.Scope.WHOLE),
             Set.of());
     ByteArrayOutputStream bundle = new ByteArrayOutputStream();
-    desk.casework
-        .subjectAccess()
-        .bundle(desk.user("mo"), selection, redact, desk.attachments)
+    var service = desk.casework.subjectAccess();
+    (redact.isEmpty()
+            ? service.bundle(desk.user("mo"), selection, desk.attachments)
+            : service.redactedCopy(desk.user("mo"), selection, redact))
         .orElseThrow()
         .writeTo(bundle);
     List<String> texts = new ArrayList<>();

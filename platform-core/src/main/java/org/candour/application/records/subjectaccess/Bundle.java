@@ -2,13 +2,16 @@ package org.candour.application.records.subjectaccess;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -35,16 +38,16 @@ public final class Bundle {
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   private final BusinessUnitReader reader;
-  private final AttachmentService attachments;
+  private final Optional<AttachmentService> attachments;
   private final Selection selection;
-  private final Optional<NameRedactor> redactor;
+  private final Optional<Redaction> redactor;
   private final DocxWriter word = new DocxWriter();
 
   Bundle(
       BusinessUnitReader reader,
-      AttachmentService attachments,
+      Optional<AttachmentService> attachments,
       Selection selection,
-      Optional<NameRedactor> redactor) {
+      Optional<Redaction> redactor) {
     this.reader = reader;
     this.attachments = attachments;
     this.selection = selection;
@@ -61,35 +64,78 @@ public final class Bundle {
 
   /** Writes the zip file. After a failure it has no directory, so it cannot pass for complete. */
   public void writeTo(OutputStream out) throws IOException {
+    ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
+    zip.setLevel(Deflater.BEST_SPEED);
+    build(
+        (path, paper) -> {
+          zip.putNextEntry(new ZipEntry(path));
+          word.write(paper, zip);
+          zip.closeEntry();
+        },
+        (path, file) -> {
+          zip.putNextEntry(new ZipEntry(path));
+          file.writeTo(zip);
+          zip.closeEntry();
+        });
+    zip.finish();
+  }
+
+  /** Returns the documents that the zip file would hold, by path. It is logged as a download. */
+  public Map<String, GeneratedPaper> documents() {
+    Map<String, GeneratedPaper> documents = new TreeMap<>();
+    try {
+      build(documents::put, (path, file) -> {});
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return documents;
+  }
+
+  private interface EntrySink<T> {
+    void add(String path, T content) throws IOException;
+  }
+
+  private void build(EntrySink<GeneratedPaper> documents, EntrySink<OpenedFile> files)
+      throws IOException {
     String stage = redactor.isPresent() ? "redacted copy downloaded" : "bundle downloaded";
     Caller caller = reader.log(stage);
     BundleIndex index = new BundleIndex(redactor.isPresent());
-    ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
-    zip.setLevel(Deflater.BEST_SPEED);
+
     Set<String> filesSeen = new HashSet<>();
     int recordNumber = 0;
     for (RecordId id : selection.records().keySet()) {
       HeldRecord held = reader.load(id, selection, stage);
       String path = path(++recordNumber, id);
-      write(zip, path, held.title(), passages(held));
+      Withholding withholding = new Withholding(held, selection);
+      if (redactor.isPresent()) {
+        withholding.logged().forEach(choice -> reader.logChoice(id, choice));
+      }
+      documents.add(path, paper(held.title(), passages(held, withholding)));
+      index.addLeftOut(withholding.leftOut(), selection.inclusions());
       index.addRecord(held, selection.isWhole(id), path);
       index.addOtherSubjects(held.otherSubjects(selection.query()));
       for (HeldRecord.Attachment attachment : held.files()) {
+        if (redactor.isPresent() && !withholding.keeps(attachment.topics())) {
+          continue;
+        }
         String fileId = attachment.file().id();
         if (selection.omittedFiles().contains(fileId)) {
           index.addOmittedFile(fileId);
         } else if (filesSeen.add(fileId)) {
           int number = filesSeen.size();
-          index.addFile(number, attachment.file(), held, attach(zip, number, attachment));
+          String name = attachment.file().name();
+          index.addFile(
+              number,
+              redactor.map(redaction -> redaction.withoutDetails(name)).orElse(name),
+              attachment.file(),
+              held,
+              attach(files, number, attachment));
         }
       }
     }
-    write(
-        zip,
+    documents.add(
         "00-index.docx",
-        index.title(),
-        index.passages(caller, selection.query(), reader.queries().now()));
-    zip.finish();
+        paper(index.title(), index.passages(caller, selection.query(), reader.queries().now())));
   }
 
   private static String path(int number, RecordId id) {
@@ -104,7 +150,7 @@ public final class Bundle {
     return String.format(Locale.ROOT, "%02d-%s.docx", number, name);
   }
 
-  private List<Passage> passages(HeldRecord held) {
+  private List<Passage> passages(HeldRecord held, Withholding withholding) {
     List<Passage> passages = new ArrayList<>();
     if (!selection.isWhole(held.id())) {
       passages.add(
@@ -113,41 +159,38 @@ public final class Bundle {
                   ? "No passage of this record names the person."
                   : "Extracts: only the passages of this record that name the person."));
     }
-    passages.addAll(held.passages());
+    passages.addAll(
+        redactor
+            .map(redaction -> withholding.passages(redaction::withoutDetails))
+            .orElseGet(held::labelledPassages));
     return passages;
   }
 
   /** Every document passes through here, so none can miss the redaction. */
-  private void write(ZipOutputStream zip, String path, String title, List<Passage> passages)
-      throws IOException {
+  private GeneratedPaper paper(String title, List<Passage> passages) {
     GeneratedPaper paper = new GeneratedPaper(title, MARKING, passages);
-    zip.putNextEntry(new ZipEntry(path));
-    word.write(redactor.map(names -> names.redact(paper)).orElse(paper), zip);
-    zip.closeEntry();
+    return redactor.map(redaction -> redaction.names().redact(paper)).orElse(paper);
   }
 
   /** Adds the file to a full bundle, and returns what the index says about it. */
-  private String attach(ZipOutputStream zip, int number, HeldRecord.Attachment attachment)
+  private String attach(EntrySink<OpenedFile> files, int number, HeldRecord.Attachment attachment)
       throws IOException {
     FileView file = attachment.file();
     if (file.state() != FileView.State.OPENS) {
       return "Not included: it has not passed the virus check";
     }
-    if (redactor.isPresent()) {
+    if (attachments.isEmpty()) {
       return "Left out: redact by hand";
     }
     Optional<OpenedFile> opened =
         attachment
             .where()
-            .map(where -> attachments.open(reader.user(), where, file.id()))
-            .orElseGet(() -> attachments.openChecked(reader.user(), file));
+            .map(where -> attachments.get().open(reader.user(), where, file.id()))
+            .orElseGet(() -> attachments.get().openChecked(reader.user(), file));
     if (opened.isEmpty()) {
       return "Not included: it is no longer available";
     }
-    zip.putNextEntry(
-        new ZipEntry(String.format(Locale.ROOT, "attachments/%02d-%s", number, file.name())));
-    opened.get().writeTo(zip);
-    zip.closeEntry();
+    files.add(String.format(Locale.ROOT, "attachments/%02d-%s", number, file.name()), opened.get());
     return "In the attachments folder";
   }
 }

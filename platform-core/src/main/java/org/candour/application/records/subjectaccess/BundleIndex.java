@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
@@ -18,6 +19,7 @@ final class BundleIndex {
   private final List<List<String>> files = new ArrayList<>();
   private final List<String> omissions = new ArrayList<>();
   private final List<String> otherSubjects = new ArrayList<>();
+  private final List<List<String>> leftOut = new ArrayList<>();
   private final Set<String> omittedFiles = new HashSet<>();
 
   BundleIndex(boolean redacted) {
@@ -36,8 +38,23 @@ final class BundleIndex {
     }
   }
 
-  void addFile(int number, FileView file, HeldRecord held, String status) {
-    files.add(List.of(Integer.toString(number), file.name(), file.size(), held.title(), status));
+  /** Only the business unit is told, since the list would reveal that there is a warning. */
+  void addLeftOut(List<BundlePreview.LeftOut> items, Map<String, InclusionReason> inclusions) {
+    if (redacted) {
+      return;
+    }
+    for (BundlePreview.LeftOut item : items) {
+      InclusionReason reason = inclusions.get(item.id());
+      leftOut.add(
+          List.of(
+              item.belongsTo(),
+              item.description(),
+              reason == null ? "Left out" : "Included because " + reason.displayText()));
+    }
+  }
+
+  void addFile(int number, String name, FileView file, HeldRecord held, String status) {
+    files.add(List.of(Integer.toString(number), name, file.size(), held.title(), status));
   }
 
   /** A file that the user left out is counted but not named. */
@@ -62,7 +79,8 @@ final class BundleIndex {
     passages.add(
         new Passage.Words(
             redacted
-                ? "Chosen names have been replaced with [redacted]. Attachments are not included."
+                ? "Information that cannot be shared, such as other people’s details, is left out or replaced"
+                    + " with [redacted]. Attachments are not included."
                 : "Nothing in this bundle is redacted. It may contain other people’s personal data."));
     passages.add(new Passage.Answer("Searched for", query.describe()));
     passages.add(new Passage.Heading("Records"));
@@ -70,6 +88,11 @@ final class BundleIndex {
     if (!otherSubjects.isEmpty()) {
       passages.add(new Passage.Heading("About other subjects"));
       passages.add(new Passage.Points(otherSubjects));
+    }
+    if (!leftOut.isEmpty()) {
+      String title = "What the redacted copy leaves out";
+      passages.add(new Passage.Heading(title));
+      passages.add(new Passage.Table(title, List.of("Record", "Information", "Status"), leftOut));
     }
     String heading = redacted ? "Attachments to redact by hand" : "Attachments";
     passages.add(new Passage.Heading(heading));

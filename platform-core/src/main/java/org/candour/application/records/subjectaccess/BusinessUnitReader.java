@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
@@ -12,6 +13,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.VisibleHistory;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingItemRow;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.audittrail.AuditTrailService;
@@ -124,6 +126,59 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
                 .find(request.partnership(), id.body(), id.meeting())
                 .map(row -> RecordLoader.ofMeeting(MeetingContent.load(request, row))))
         .orElseThrow(NoAccessException::new);
+  }
+
+  /**
+   * Returns the cases of the chosen meetings that were not chosen, whose details the minutes may
+   * repeat.
+   */
+  Stream<HeldRecord> otherCasesDiscussed(Selection selection) {
+    return selection.records().keySet().stream()
+        .filter(id -> id.kind() == RecordId.Kind.MEETING)
+        .flatMap(
+            id ->
+                read(
+                    request ->
+                        request
+                            .tx()
+                            .meetings()
+                            .items(request.partnership(), id.body(), id.meeting()))
+                    .stream())
+        .map(MeetingItemRow::caseId)
+        .distinct()
+        .flatMap(caseId -> read(request -> caseWithoutMinutes(request, caseId)).stream())
+        .filter(held -> !selection.records().containsKey(held.id()));
+  }
+
+  private static Optional<HeldRecord> caseWithoutMinutes(RequestContext request, String caseId) {
+    return request
+        .tx()
+        .cases()
+        .byId(request.partnership(), caseId)
+        .flatMap(new SearchCandidates(request)::view)
+        .map(view -> new RecordLoader(request).ofCase(view, List.of()));
+  }
+
+  /**
+   * Logs a choice about a case in its own access log, and one about another record in the
+   * partnership's.
+   */
+  void logChoice(RecordId id, String choice) {
+    if (id.kind() != RecordId.Kind.CASE) {
+      log(id.text() + ", " + choice);
+      return;
+    }
+    read(
+        request -> {
+          CaseRow row =
+              request
+                  .tx()
+                  .cases()
+                  .byReference(request.partnership(), id.key())
+                  .orElseThrow(NoAccessException::new);
+          request.accessLog().subjectAccess(request.caller(), choice, row.id());
+          return row;
+        });
   }
 
   /** Logs a stage in the partnership's own access log. */

@@ -1,10 +1,11 @@
 package org.candour.application.records.subjectaccess;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.common.identifiers.WordIndex;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 
@@ -16,6 +17,7 @@ import org.candour.domain.criteria.CaseSubject;
  * @param knownNames the names that were entered in its name fields
  * @param omissions what belongs to it but must be checked by hand
  * @param subjects each subject of a case that has several
+ * @param details those of the whole record, even in extracts
  */
 record HeldRecord(
     RecordId id,
@@ -25,7 +27,9 @@ record HeldRecord(
     List<Attachment> files,
     List<String> knownNames,
     List<String> omissions,
-    List<SubjectSections> subjects) {
+    List<SubjectSections> subjects,
+    List<RecordedPerson> people,
+    List<RecordedDetail> details) {
 
   /** Creates a record that is about one person at most. */
   HeldRecord(
@@ -36,13 +40,37 @@ record HeldRecord(
       List<Attachment> files,
       List<String> knownNames,
       List<String> omissions) {
-    this(id, title, subject, sections, files, knownNames, omissions, List.of());
+    this(
+        id,
+        title,
+        subject,
+        sections,
+        files,
+        knownNames,
+        omissions,
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  HeldRecord with(List<RecordedPerson> recorded, List<RecordedDetail> theirDetails) {
+    return new HeldRecord(
+        id,
+        title,
+        subject,
+        sections,
+        files,
+        knownNames,
+        omissions,
+        subjects,
+        recorded,
+        theirDetails);
   }
 
   /** A file, with the case or meeting from which it is opened. A public referral's has neither. */
-  record Attachment(Optional<AttachmentTarget> where, FileView file) {
+  record Attachment(Optional<AttachmentTarget> where, FileView file, List<Topic> topics) {
     Attachment(AttachmentTarget where, FileView file) {
-      this(Optional.of(where), file);
+      this(Optional.of(where), file, List.of());
     }
   }
 
@@ -56,7 +84,9 @@ record HeldRecord(
         files.stream().filter(attachment -> query.matches(attachment.file().name())).toList(),
         knownNames,
         List.of(),
-        subjects);
+        subjects,
+        people,
+        details);
   }
 
   /** Says which parts concern each subject other than the requester. */
@@ -67,16 +97,31 @@ record HeldRecord(
         .toList();
   }
 
+  /**
+   * Also labels the repetitions of restricted answers that the journal does not record, as in
+   * minutes.
+   */
+  List<Passage> labelledPassages() {
+    List<List<String>> restricted =
+        details.stream()
+            .filter(RecordedDetail::isRestricted)
+            .flatMap(DetailSearch::sentences)
+            .toList();
+    return passages().stream()
+        .flatMap(
+            passage ->
+                passage instanceof Passage.Answer answer && repeats(answer.text(), restricted)
+                    ? RecordLine.labelled(answer).stream()
+                    : Stream.of(passage))
+        .toList();
+  }
+
+  private static boolean repeats(String text, List<List<String>> sentences) {
+    WordIndex words = new WordIndex(text);
+    return sentences.stream().anyMatch(sentence -> !words.findPhrase(sentence).isEmpty());
+  }
+
   List<Passage> passages() {
-    List<Passage> passages = new ArrayList<>();
-    for (RecordSection section : sections) {
-      passages.add(new Passage.Heading(section.title()));
-      if (!section.byline().isEmpty()) {
-        passages.add(new Passage.Words(section.byline()));
-      }
-      passages.addAll(section.context());
-      passages.addAll(section.content());
-    }
-    return passages;
+    return sections.stream().flatMap(section -> section.passages().stream()).toList();
   }
 }

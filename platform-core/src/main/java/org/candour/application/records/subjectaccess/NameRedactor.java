@@ -5,7 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.identifiers.IdentifierKind;
+import org.candour.application.common.identifiers.IdentifierSearch;
+import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.identifiers.PersonName;
 import org.candour.application.common.identifiers.WordIndex;
 import org.candour.document.pdf.GeneratedPaper;
@@ -30,7 +35,12 @@ public final class NameRedactor {
   private final Set<String> parts = new HashSet<>();
   private final List<PersonName> requester;
 
-  NameRedactor(List<String> names, PersonQuery requester) {
+  /** Finds the names that nobody chose, and spares their use as everyday words. */
+  private final IdentifierSearch recorded;
+
+  NameRedactor(List<String> names, List<String> recordedNames, PersonQuery requester) {
+    this.recorded =
+        new IdentifierSearch(CaseIdentifiers.none().withNames(String.join(";", recordedNames)));
     this.names = names.stream().map(PersonName::of).toList();
     this.requester = requester.names().stream().filter(name -> name.words().size() > 1).toList();
     this.names.forEach(this::addParts);
@@ -64,35 +74,34 @@ public final class NameRedactor {
     return new GeneratedPaper(
         redact(paper.title()),
         paper.marking(),
-        PlainPassages.of(paper.passages()).stream().map(this::redact).toList());
+        PlainPassages.of(paper.passages()).stream()
+            .map(passage -> rewrite(passage, this::redact))
+            .toList());
   }
 
-  private Passage redact(Passage passage) {
+  /** Returns the passage with a change made to each of its texts. */
+  static Passage rewrite(Passage passage, UnaryOperator<String> change) {
     if (passage instanceof Passage.Words words) {
-      return new Passage.Words(redact(words.text()));
+      return new Passage.Words(change.apply(words.text()));
     }
     if (passage instanceof Passage.Heading heading) {
-      return new Passage.Heading(redact(heading.text()));
+      return new Passage.Heading(change.apply(heading.text()));
     }
     if (passage instanceof Passage.Points points) {
-      return new Passage.Points(redact(points.texts()));
+      return new Passage.Points(points.texts().stream().map(change).toList());
     }
     if (passage instanceof Passage.Answer answer) {
-      return new Passage.Answer(redact(answer.question()), redact(answer.text()));
+      return new Passage.Answer(change.apply(answer.question()), change.apply(answer.text()));
     }
     if (passage instanceof Passage.Picture picture) {
       // names cannot be removed from a picture, so its description takes its place
-      return new Passage.Words(redact(picture.drawing().description()));
+      return new Passage.Words(change.apply(picture.drawing().description()));
     }
     Passage.Table table = (Passage.Table) passage;
     return new Passage.Table(
-        redact(table.name()),
-        redact(table.heads()),
-        table.rows().stream().map(this::redact).toList());
-  }
-
-  private List<String> redact(List<String> texts) {
-    return texts.stream().map(this::redact).toList();
+        change.apply(table.name()),
+        table.heads().stream().map(change).toList(),
+        table.rows().stream().map(row -> row.stream().map(change).toList()).toList());
   }
 
   String redact(String text) {
@@ -100,6 +109,9 @@ public final class NameRedactor {
     BitSet hidden = new BitSet();
     parts.forEach(
         part -> words.findWord(part).forEach(span -> hidden.set(span.start(), span.end())));
+    recorded.in(new IndexedText(text)).stream()
+        .filter(hit -> hit.kind() == IdentifierKind.NAME)
+        .forEach(hit -> hidden.set(hit.start(), hit.end()));
     for (PersonName own : requester) {
       words.findPhrase(own.words()).forEach(span -> hidden.clear(span.start(), span.end()));
     }
@@ -110,7 +122,7 @@ public final class NameRedactor {
     return replace(text, hidden);
   }
 
-  private static String replace(String text, BitSet hidden) {
+  static String replace(String text, BitSet hidden) {
     StringBuilder result = new StringBuilder();
     int position = 0;
     for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(position)) {

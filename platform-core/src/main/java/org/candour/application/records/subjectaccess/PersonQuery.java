@@ -84,6 +84,24 @@ public final class PersonQuery {
         + born.map(date -> "; born " + LondonTime.format(date)).orElse("");
   }
 
+  boolean hasName(String name) {
+    return names.stream().anyMatch(PersonName.of(name)::isSameAs);
+  }
+
+  /** Returns the one person with this name and date of birth, unless they have a namesake. */
+  Optional<RecordedPerson> identify(List<RecordedPerson> people) {
+    List<RecordedPerson> named =
+        people.stream()
+            .filter(person -> person.identity().names().stream().anyMatch(this::hasName))
+            .toList();
+    return named.stream()
+        .findFirst()
+        .filter(
+            person ->
+                named.size() == 1
+                    && person.identity().born().flatMap(this::findDateOfBirth).isPresent());
+  }
+
   boolean matches(String text) {
     return find(text).isPresent();
   }

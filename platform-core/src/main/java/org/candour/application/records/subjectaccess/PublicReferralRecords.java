@@ -37,7 +37,8 @@ final class PublicReferralRecords {
         section(
             view.item().typeName(),
             List.of(new FormattedAnswer("Received", LondonTime.format(row.received())))));
-    sent.parts().forEach(part -> sections.add(section(part.title(), part.answers())));
+    ReferralSections answers = new ReferralSections(sent);
+    sections.addAll(answers.sections);
     if (!view.reason().isEmpty()) {
       sections.add(section("Declined", List.of(new FormattedAnswer("Reason", view.reason()))));
     }
@@ -56,15 +57,16 @@ final class PublicReferralRecords {
         .forEach(details -> names.addAll(new FamilyMember("", details).identity().names()));
     Referrer.detail(sent.referral().answers(), Referrer.NAME).ifPresent(names::add);
     return new HeldRecord(
-        new RecordId(RecordId.Kind.REFERRAL, row.reference()),
-        "Public referral " + row.reference(),
-        subject,
-        sections,
-        sent.files().stream()
-            .map(file -> new HeldRecord.Attachment(Optional.empty(), file))
-            .toList(),
-        names,
-        List.of());
+            new RecordId(RecordId.Kind.REFERRAL, row.reference()),
+            "Public referral " + row.reference(),
+            subject,
+            sections,
+            sent.files().stream()
+                .map(file -> new HeldRecord.Attachment(Optional.empty(), file, List.of()))
+                .toList(),
+            names,
+            List.of())
+        .with(answers.people, answers.details);
   }
 
   private static RecordSection section(String title, List<FormattedAnswer> answers) {

@@ -27,6 +27,7 @@ import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -71,16 +72,36 @@ record RecordLoader(RequestContext request) {
                     new AnswerMeanings(view.frameworks().versions()))
                 .names());
     CaseEntryFormatter formatter = view.formatter();
+    CaseTopics topics = new CaseTopics(view);
+    List<RecordedDetail> details = new ArrayList<>();
     Map<JournalEntry, String> titles = new LinkedHashMap<>();
     for (JournalEntry entry : view.history()) {
       if (entry.event() instanceof CaseLinkEvent) {
         continue; // the bundle's recipient cannot open the other case
       }
-      List<Passage> answers = new ArrayList<>();
-      for (Field field : formatter.fields(entry)) {
+      List<RecordLine> answers = new ArrayList<>();
+      List<Field> fields = formatter.fields(entry);
+      List<Topic> ofEntry = topics.ofEntry(entry, fields);
+      for (Field field : fields) {
         Value value = entry.event().answers().getOrDefault(field.id(), new Value.Nil());
         if (entry.event().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
-          answers.add(passage(field, value));
+          List<Topic> ofAnswer =
+              Stream.concat(ofEntry.stream(), topics.ofAnswer(entry, field).stream()).toList();
+          RecordLine line = RecordLine.of(field, value, ofAnswer);
+          Optional<Value> open = topics.unrestricted(entry, field);
+          if (!open.equals(Optional.of(value))) {
+            line =
+                line.restricted(
+                    Topic.restricted(entry.sequence()), open.map(rest -> passage(field, rest)));
+            RecordedDetail.in(line.topics(), field, value)
+                .map(
+                    detail -> open.map(rest -> detail.without(passage(field, rest))).orElse(detail))
+                .forEach(details::add);
+          }
+          if (!ofAnswer.isEmpty()) {
+            RecordedDetail.in(ofAnswer, field, value).forEach(details::add);
+          }
+          answers.add(line);
         }
         names(field, value).forEach(names::add);
       }
@@ -88,14 +109,21 @@ record RecordLoader(RequestContext request) {
           section(
               formatter.of(entry),
               familyMemberIn(entry, view) + candidateIn(entry) + auditSubjectIn(entry, view),
-              answers);
+              answers,
+              ofEntry);
       sections.add(section);
       titles.put(entry, section.title());
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
         MeetingContent.allVersions(AttachmentService.files(request, view.id(), view.history()))) {
-      files.add(new HeldRecord.Attachment(new AttachmentTarget.InCase(view.reference()), file));
+      files.add(
+          new HeldRecord.Attachment(
+              Optional.of(new AttachmentTarget.InCase(view.reference())),
+              file,
+              topics.isRestrictedFile(file.sequence())
+                  ? List.of(Topic.restricted(file.sequence()))
+                  : List.of()));
     }
     List<String> omissions = new ArrayList<>();
     for (MeetingContent meeting : meetings) {
@@ -123,7 +151,9 @@ record RecordLoader(RequestContext request) {
         files,
         names,
         omissions,
-        subjects(view, titles));
+        subjects(view, titles),
+        topics.people(),
+        details);
   }
 
   private static List<SubjectSections> subjects(CaseView view, Map<JournalEntry, String> titles) {
@@ -225,13 +255,24 @@ record RecordLoader(RequestContext request) {
               List.of(new Passage.Answer("File name", file.name()))));
     }
     return new HeldRecord(
-        new RecordId(RecordId.Kind.MEETING, meeting.row().body() + "/" + meeting.row().meeting()),
-        meeting.title(),
-        CaseSubject.unknown(),
-        sections,
-        attachments,
-        List.of(),
-        List.of());
+            new RecordId(
+                RecordId.Kind.MEETING, meeting.row().body() + "/" + meeting.row().meeting()),
+            meeting.title(),
+            CaseSubject.unknown(),
+            sections,
+            attachments,
+            List.of(),
+            List.of())
+        .with(
+            List.of(),
+            meeting.questions().stream()
+                .map(
+                    question ->
+                        new RecordedDetail(
+                            List.of(Topic.unattributed("asker", "Question from")),
+                            Meaning.NAME,
+                            new Value.Text(question.asker())))
+                .toList());
   }
 
   /** The sender is named in the title, so that an extract about them has the whole exchange. */
@@ -257,29 +298,36 @@ record RecordLoader(RequestContext request) {
         PersonRecords.in(history.entries()).entries().entrySet()) {
       String id = person.getKey().value();
       String name = PersonNames.nameOf(history.people().names(), person.getKey());
+      RecordedPerson recorded = RecordedPerson.named(id, Optional.of(name), "role holder");
       records.add(
           new HeldRecord(
-              new RecordId(RecordId.Kind.PERSON, id),
-              "Roles and contact details of " + name,
-              new CaseSubject(List.of(name), Optional.empty()),
-              person.getValue().stream()
-                  .map(formatter::of)
-                  .map(RecordLoader::personSection)
-                  .toList(),
-              List.of(),
-              List.of(),
-              List.of()));
+                  new RecordId(RecordId.Kind.PERSON, id),
+                  "Roles and contact details of " + name,
+                  new CaseSubject(List.of(name), Optional.empty()),
+                  person.getValue().stream()
+                      .map(formatter::of)
+                      .map(entry -> personSection(entry, recorded))
+                      .toList(),
+                  List.of(),
+                  List.of(),
+                  List.of())
+              .with(
+                  List.of(recorded),
+                  List.of(
+                      new RecordedDetail(
+                          List.of(recorded.topic()), Meaning.NAME, new Value.Text(name)))));
     }
     return records;
   }
 
-  private static RecordSection personSection(FormattedEntry entry) {
+  private static RecordSection personSection(FormattedEntry entry, RecordedPerson person) {
     return section(
         entry,
         "",
         entry.answers().stream()
-            .<Passage>map(answer -> new Passage.Answer(answer.label(), answer.answer()))
-            .toList());
+            .map(answer -> RecordLine.of(new Passage.Answer(answer.label(), answer.answer())))
+            .toList(),
+        List.of(person.topic()));
   }
 
   /** Naming a family member in the title makes all their details part of an extract about them. */
@@ -294,10 +342,9 @@ record RecordLoader(RequestContext request) {
           .map(person -> " (" + person.name() + ")")
           .orElse("");
     }
-    Family family =
-        id.equals(Family.SUBJECT) ? view.family() : Family.includingRemoved(view.history());
-    return family
+    return view.family()
         .member(id)
+        .or(() -> Family.includingRemoved(view.history()).member(id))
         .map(member -> String.join("; ", member.identity().names()))
         .filter(names -> !names.isEmpty())
         .map(names -> " (" + names + ")")
@@ -344,20 +391,21 @@ record RecordLoader(RequestContext request) {
   }
 
   private static RecordSection section(
-      FormattedEntry entry, String titleSuffix, List<Passage> answers) {
-    List<Passage> content = new ArrayList<>();
-    entry.sentences().forEach(sentence -> content.add(new Passage.Words(sentence)));
+      FormattedEntry entry, String titleSuffix, List<RecordLine> answers, List<Topic> topics) {
+    List<RecordLine> content = new ArrayList<>();
+    entry.sentences().forEach(sentence -> content.add(RecordLine.of(new Passage.Words(sentence))));
     content.addAll(answers);
     return new RecordSection(
         "Entry " + entry.entry().sequence() + ": " + entry.title() + titleSuffix,
         true,
         entry.when() + ". Recorded by " + entry.by() + ".",
         entry.later().stream().<Passage>map(Passage.Words::new).toList(),
-        content);
+        content,
+        topics);
   }
 
   /** A chronology or a group is a table with every row; anything else is a single answer. */
-  private static Passage passage(Field field, Value value) {
+  static Passage passage(Field field, Value value) {
     if (!(value.open() instanceof Value.Rows table) || table.rows().isEmpty()) {
       return new Passage.Answer(field.label(), field.displayText(value));
     }
@@ -369,7 +417,7 @@ record RecordLoader(RequestContext request) {
   }
 
   /** The field's columns, then any others that were stored: nothing held may be dropped. */
-  private static List<Field> columns(Field field, Value.Rows table) {
+  static List<Field> columns(Field field, Value.Rows table) {
     Map<String, Field> columns = new LinkedHashMap<>();
     field.parts().forEach(part -> columns.put(part.field().id(), part.field()));
     for (Map<String, Value> row : table.rows()) {
@@ -450,14 +498,14 @@ record RecordLoader(RequestContext request) {
         .toList();
   }
 
-  private static String personIn(JournalEvent event) {
+  static String personIn(JournalEvent event) {
     if (event instanceof FamilyEvent family) {
       return family.member();
     }
     return event instanceof ContactEvent contact ? contact.about().orElse("") : "";
   }
 
-  private static String auditSubjectId(JournalEvent event) {
+  static String auditSubjectId(JournalEvent event) {
     if (event instanceof AuditEvent.AuditFormSent form) {
       return form.subject();
     }

@@ -1,7 +1,9 @@
 package org.candour.application.records.subjectaccess;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
@@ -12,14 +14,46 @@ import org.candour.document.pdf.Passage;
  * @param titleSearched whether the title can name a person, as an entry's can
  * @param byline when and by whom it was written; may be empty
  * @param context printed with the whole record only, and not searched
- * @param content what is searched
+ * @param lines what is searched
+ * @param topics those of the section as a whole
  */
 record RecordSection(
     String title,
     boolean titleSearched,
     String byline,
     List<Passage> context,
-    List<Passage> content) {
+    List<RecordLine> lines,
+    List<Topic> topics) {
+  /** Creates a section that is not recorded about anyone. */
+  RecordSection(
+      String title,
+      boolean titleSearched,
+      String byline,
+      List<Passage> context,
+      List<Passage> content) {
+    this(
+        title,
+        titleSearched,
+        byline,
+        context,
+        content.stream().map(RecordLine::of).toList(),
+        List.of());
+  }
+
+  Stream<Topic> allTopics() {
+    return Stream.concat(topics.stream(), lines.stream().flatMap(line -> line.topics().stream()));
+  }
+
+  List<Passage> passages() {
+    List<Passage> passages = new ArrayList<>(List.of(new Passage.Heading(title)));
+    if (!byline.isEmpty()) {
+      passages.add(new Passage.Words(byline));
+    }
+    passages.addAll(context);
+    lines.forEach(line -> passages.addAll(line.printed()));
+    return passages;
+  }
+
   /** Whether the section as a whole is about the person, as in "Conflict of interest: Sam Reed". */
   boolean isAbout(PersonQuery query) {
     return titleSearched && query.matches(title);
@@ -32,7 +66,7 @@ record RecordSection(
 
   /** The searched texts: one for each answer, and one for each row of a table. */
   Stream<String> texts() {
-    return content.stream().flatMap(RecordSection::texts);
+    return lines.stream().map(RecordLine::passage).flatMap(RecordSection::texts);
   }
 
   static Stream<String> texts(Passage passage) {
@@ -58,14 +92,21 @@ record RecordSection(
     if (isAbout(query)) {
       return Optional.of(this);
     }
-    List<Passage> matching =
-        content.stream()
-            .filter(passage -> texts(passage).anyMatch(query::matches))
-            .map(passage -> narrow(passage, query))
+    Predicate<Passage> matches = passage -> texts(passage).anyMatch(query::matches);
+    List<RecordLine> matching =
+        lines.stream()
+            .filter(line -> matches.test(line.passage()))
+            .map(
+                line ->
+                    new RecordLine(
+                        narrow(line.passage(), query),
+                        line.topics(),
+                        line.unrestricted().filter(matches).map(rest -> narrow(rest, query)),
+                        line.identifying()))
             .toList();
     return matching.isEmpty()
         ? Optional.empty()
-        : Optional.of(new RecordSection(title, titleSearched, byline, List.of(), matching));
+        : Optional.of(new RecordSection(title, titleSearched, byline, List.of(), matching, topics));
   }
 
   private static Passage narrow(Passage passage, PersonQuery query) {

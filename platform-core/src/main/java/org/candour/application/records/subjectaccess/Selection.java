@@ -10,8 +10,19 @@ import java.util.Set;
  *
  * @param records in the order in which they appear
  * @param omittedFiles the ids of files to leave out
+ * @param requesters the id of the person who is the requester, in the records for which the user
+ *     has said
+ * @param inclusions why to include what the redacted copy would leave out, by its id
  */
-public record Selection(PersonQuery query, Map<RecordId, Scope> records, Set<String> omittedFiles) {
+public record Selection(
+    PersonQuery query,
+    Map<RecordId, Scope> records,
+    Set<String> omittedFiles,
+    Map<RecordId, String> requesters,
+    Map<String, InclusionReason> inclusions) {
+  /** Says that the requester is none of a record's people. */
+  public static final String NOBODY = "none";
+
   /** The most records in one bundle. */
   public static final int MAX_RECORDS = 500;
 
@@ -25,6 +36,13 @@ public record Selection(PersonQuery query, Map<RecordId, Scope> records, Set<Str
   public Selection {
     records = Collections.unmodifiableMap(new LinkedHashMap<>(records));
     omittedFiles = Set.copyOf(omittedFiles);
+    requesters = Map.copyOf(requesters);
+    inclusions = Map.copyOf(inclusions);
+  }
+
+  /** Creates a selection with no choices about the redacted copy. */
+  public Selection(PersonQuery query, Map<RecordId, Scope> records, Set<String> omittedFiles) {
+    this(query, records, omittedFiles, Map.of(), Map.of());
   }
 
   /** A meeting is never included whole: it concerns other families too. */

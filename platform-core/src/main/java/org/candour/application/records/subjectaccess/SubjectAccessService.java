@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
@@ -48,22 +49,54 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
   }
 
   /**
-   * A bundle that is built while it is sent.
+   * The copy for sending, without other people's details, safety warnings or anything restricted.
    *
-   * @param redact the names to remove; empty for the full bundle with its attachments
+   * @param redact further names to remove
    */
+  public Optional<Bundle> redactedCopy(TenantUser user, Selection selection, List<String> redact) {
+    return asBusinessUnit(
+        user,
+        reader -> {
+          // Only a choice that the copy lists, and so logs, may spare a detail.
+          Map<String, InclusionReason> inclusions = new HashMap<>(selection.inclusions());
+          if (!inclusions.isEmpty()) {
+            inclusions
+                .keySet()
+                .retainAll(
+                    preview(reader, selection).leftOut().stream()
+                        .map(BundlePreview.LeftOut::id)
+                        .toList());
+          }
+          Map<RecordId, String> requesters = new HashMap<>(selection.requesters());
+          requesters.keySet().retainAll(selection.records().keySet());
+          Selection checked =
+              new Selection(
+                  selection.query(),
+                  selection.records(),
+                  selection.omittedFiles(),
+                  requesters,
+                  inclusions);
+          Stream<HeldRecord> records =
+              Stream.concat(
+                  checked.records().keySet().stream().map(id -> reader.load(id, checked, PREVIEW)),
+                  reader.otherCasesDiscussed(checked));
+          return new Bundle(
+              reader,
+              Optional.empty(),
+              checked,
+              Optional.of(Redaction.of(records, checked, redact)));
+        });
+  }
+
+  /** The full bundle with its attachments, which is built while it is sent. */
   public Optional<Bundle> bundle(
-      TenantUser user, Selection selection, List<String> redact, AttachmentService attachments) {
-    Optional<NameRedactor> redactor =
-        redact.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new NameRedactor(redact, selection.query()));
+      TenantUser user, Selection selection, AttachmentService attachments) {
     return asBusinessUnit(
         user,
         reader -> {
           // Refuse now: once the response has begun, it can only break off.
           selection.records().keySet().forEach(id -> reader.load(id, selection, PREVIEW));
-          return new Bundle(reader, attachments, selection, redactor);
+          return new Bundle(reader, Optional.of(attachments), selection, Optional.empty());
         });
   }
 
@@ -84,6 +117,8 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
     Set<String> professionals = new HashSet<>();
     List<String> omissions = new ArrayList<>();
     List<String> otherSubjects = new ArrayList<>();
+    List<BundlePreview.People> candidates = new ArrayList<>();
+    List<BundlePreview.LeftOut> leftOut = new ArrayList<>();
     for (RecordId id : selection.records().keySet()) {
       HeldRecord held = reader.load(id, selection, PREVIEW);
       for (HeldRecord.Attachment attachment : held.files()) {
@@ -95,6 +130,9 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
                 file.id(), file.name(), file.size(), held.title(), available));
       }
       names.addAll(held.knownNames());
+      Withholding withholding = new Withholding(held, selection);
+      withholding.people().ifPresent(candidates::add);
+      leftOut.addAll(withholding.leftOut());
       professionals.addAll(namedIn(held, people));
       omissions.addAll(held.omissions());
       otherSubjects.addAll(held.otherSubjects(selection.query()));
@@ -105,7 +143,9 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
         suggestions(names, selection.query()),
         suggestions(professionals, selection.query()),
         omissions,
-        otherSubjects);
+        otherSubjects,
+        candidates,
+        leftOut);
   }
 
   private static Set<String> namedIn(HeldRecord held, List<String> people) {
@@ -124,7 +164,7 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
   private static List<String> suggestions(Set<String> names, PersonQuery requester) {
     return names.stream()
         .filter(name -> NameRedactor.problemWith(List.of(name)).isEmpty())
-        .filter(name -> requester.names().stream().noneMatch(PersonName.of(name)::isSameAs))
+        .filter(name -> !requester.hasName(name))
         .sorted(NameComparator.UK)
         .toList();
   }

@@ -224,7 +224,7 @@ class CaseLinkServiceTest {
             Set.of());
     at.casework()
         .subjectAccess()
-        .bundle(scenario.manager(), whole, List.of(), scenario.attachments())
+        .bundle(scenario.manager(), whole, scenario.attachments())
         .orElseThrow()
         .writeTo(bundle);
     assertThat(textOf(bundle.toByteArray())).contains(first).doesNotContain(second);

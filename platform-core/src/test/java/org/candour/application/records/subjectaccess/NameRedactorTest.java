@@ -43,7 +43,8 @@ class NameRedactorTest {
           王芳            | 母亲王芳来了                     | 母亲[redacted]来了
           """)
   void replaces_a_name_however_it_is_written(String name, String text, String expected) {
-    assertThat(new NameRedactor(List.of(name), REQUESTER).redact(text)).isEqualTo(expected);
+    assertThat(new NameRedactor(List.of(name), List.of(), REQUESTER).redact(text))
+        .isEqualTo(expected);
   }
 
   @Test
@@ -67,7 +68,7 @@ class NameRedactorTest {
     assertThat(passages).hasSameSizeAs(Passage.class.getPermittedSubclasses());
 
     GeneratedPaper redacted =
-        new NameRedactor(List.of("Sam Reed"), REQUESTER)
+        new NameRedactor(List.of("Sam Reed"), List.of(), REQUESTER)
             .redact(new GeneratedPaper("Reed", "", passages));
 
     assertThat(redacted.toString()).doesNotContain("Reed");

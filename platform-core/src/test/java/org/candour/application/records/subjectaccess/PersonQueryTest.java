@@ -63,7 +63,8 @@ class PersonQueryTest {
                 new Passage.Answer("Summary", "The child fell.\nJo Li saw it."),
                 new Passage.Answer("Health", "Asthma.")));
 
-    assertThat(section.extract(QUERY).orElseThrow().content())
+    assertThat(section.extract(QUERY).orElseThrow().lines())
+        .extracting(RecordLine::passage)
         .containsExactly(
             new Passage.Table("Family", heads, List.of(List.of("Jo", "Li"))),
             new Passage.Answer("Summary", "Jo Li saw it."));

@@ -77,9 +77,10 @@ class SubjectAccessTest {
     /** The bundle's entries; a Word document is given as the XML of all its parts. */
     Map<String, String> download(Set<String> omittedFiles, String... redact) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      at.casework()
-          .subjectAccess()
-          .bundle(at.manager(), selection(omittedFiles), List.of(redact), at.attachments())
+      SubjectAccessService service = at.casework().subjectAccess();
+      (redact.length == 0
+              ? service.bundle(at.manager(), selection(omittedFiles), at.attachments())
+              : service.redactedCopy(at.manager(), selection(omittedFiles), List.of(redact)))
           .orElseThrow()
           .writeTo(out);
       return unzip(out.toByteArray());
@@ -223,7 +224,8 @@ class SubjectAccessTest {
         .doesNotContain(families.own());
     for (TenantUser refused : List.of(member, conflicted)) {
       assertThat(service.preview(refused, selection)).isEmpty();
-      assertThat(service.bundle(refused, selection, List.of(), at.attachments())).isEmpty();
+      assertThat(service.bundle(refused, selection, at.attachments())).isEmpty();
+      assertThat(service.redactedCopy(refused, selection, List.of())).isEmpty();
     }
   }
 
@@ -254,10 +256,10 @@ class SubjectAccessTest {
 
     for (List<String> redact : List.of(List.<String>of(), List.of("Oscar Hartwell"))) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      siblings
-          .casework()
-          .subjectAccess()
-          .bundle(at.manager(), selection, redact, at.attachments())
+      SubjectAccessService service = siblings.casework().subjectAccess();
+      (redact.isEmpty()
+              ? service.bundle(at.manager(), selection, at.attachments())
+              : service.redactedCopy(at.manager(), selection, redact))
           .orElseThrow()
           .writeTo(out);
       assertThat(unzip(out.toByteArray()).toString().contains("is also about"))

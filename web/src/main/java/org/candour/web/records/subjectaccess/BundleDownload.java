@@ -10,9 +10,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
+import java.util.Optional;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.subjectaccess.Bundle;
 import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
@@ -48,12 +49,13 @@ public class BundleDownload extends AbstractController {
     require(subjectAccessService.isAllowed(user));
     SubjectAccessForm form = new SubjectAccessForm(data);
     boolean full = form.fields().is("copy", "full");
-    if (!form.isComplete() || (!full && form.namesToRedact().isEmpty())) {
+    if (!form.isComplete()) {
       throw new BadRequestException();
     }
-    return subjectAccessService
-        .bundle(user, form.selection(), full ? List.of() : form.namesToRedact(), attachments)
-        .map(DownloadResponses::bundle)
-        .orElseThrow(NotFoundException::new);
+    Optional<Bundle> bundle =
+        full
+            ? subjectAccessService.bundle(user, form.selection(), attachments)
+            : subjectAccessService.redactedCopy(user, form.selection(), form.namesToRedact());
+    return bundle.map(DownloadResponses::bundle).orElseThrow(NotFoundException::new);
   }
 }

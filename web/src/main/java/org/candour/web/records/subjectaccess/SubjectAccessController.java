@@ -18,7 +18,6 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -100,10 +99,12 @@ public class SubjectAccessController extends AbstractController {
   }
 
   private Response offerDownloads(Caller caller, SubjectAccessForm request, BundlePreview preview) {
-    return PageResponses.show(
-        "subjectaccess/download.vm",
-        layout(caller, "Download the bundle"),
-        DownloadPage.of(url(), request, preview));
+    FormPage page =
+        new FormPage(
+            "subjectaccess/download.vm",
+            layout(caller, "Download the bundle"),
+            DownloadPage.of(url(), request, preview));
+    return FormFlow.of(form -> page).show(request.fields());
   }
 
   private static Page layout(Caller caller, String title) {

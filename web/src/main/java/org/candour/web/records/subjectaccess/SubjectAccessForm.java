@@ -2,11 +2,13 @@ package org.candour.web.records.subjectaccess;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.candour.application.records.subjectaccess.InclusionReason;
 import org.candour.application.records.subjectaccess.NameRedactor;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
@@ -25,6 +27,12 @@ record SubjectAccessForm(FormData fields) {
 
   /** Followed by a record's id; the value is a scope, or "none". */
   static final String INCLUDE = "include:";
+
+  /** Followed by a record's id; the value is the id of one of its people. */
+  static final String REQUESTER = "requester:";
+
+  /** Followed by the id of something that is left out; the value is the reason to include it. */
+  static final String DISCLOSE = "disclose:";
 
   static final String OMIT = "omit";
   static final String REDACT = "redact";
@@ -84,7 +92,19 @@ record SubjectAccessForm(FormData fields) {
   }
 
   Selection selection() {
-    return new Selection(query(), records(), Set.copyOf(fields.all(OMIT)));
+    Map<RecordId, String> requesters = new HashMap<>();
+    for (String id : fields.after(REQUESTER)) {
+      RecordId.parse(id).ifPresent(record -> requesters.put(record, fields.text(REQUESTER + id)));
+    }
+    Map<String, InclusionReason> inclusions = new HashMap<>();
+    for (String id : fields.after(DISCLOSE)) {
+      for (InclusionReason reason : InclusionReason.values()) {
+        if (fields.is(DISCLOSE + id, reason.name())) {
+          inclusions.put(id, reason);
+        }
+      }
+    }
+    return new Selection(query(), records(), Set.copyOf(fields.all(OMIT)), requesters, inclusions);
   }
 
   private Map<RecordId, Selection.Scope> records() {

@@ -3,9 +3,11 @@ package org.candour.web.records.subjectaccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.records.subjectaccess.BundlePreview;
 import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -44,6 +46,55 @@ class SubjectAccessPagesTest {
   }
 
   @Test
+  void ask_who_the_requester_is_and_include_nothing_without_a_reason() {
+    BundlePreview preview =
+        new BundlePreview(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(
+                new BundlePreview.People(
+                    "case:T-1",
+                    "T-1",
+                    Optional.empty(),
+                    List.of(new BundlePreview.Person("relative-1", "Bo <Reed>")))),
+            List.of(
+                new BundlePreview.LeftOut("case:T-1/relative-2", "T-1", "Details of Cy <Reed>")));
+
+    assertThat(
+            TestPageRenderer.page(
+                "subjectaccess/choose.vm", LAYOUT, ChoicesPage.of("/p/x", REQUEST, preview)))
+        .contains("name=\"requester:case:T-1\"", "Bo &lt;Reed&gt;")
+        .doesNotContain(" checked");
+    assertThat(
+            TestPageRenderer.page(
+                "subjectaccess/download.vm", LAYOUT, DownloadPage.of("/p/x", REQUEST, preview)))
+        .contains(
+            "name=\"disclose:case:T-1/relative-2\"",
+            "Cy &lt;Reed&gt;",
+            "value=\"CONSENT\"",
+            "everyone’s details are left out",
+            "Download the redacted copy")
+        .doesNotContain(" selected");
+    Selection sent =
+        new SubjectAccessForm(
+                TestPageRenderer.formData(
+                    "names",
+                    "Bo Reed",
+                    "requester:case:T-1",
+                    "relative-1",
+                    "disclose:a",
+                    "CONSENT",
+                    "disclose:b",
+                    ""))
+            .selection();
+    assertThat(sent.requesters().values()).containsExactly("relative-1");
+    assertThat(sent.inclusions()).containsOnlyKeys("a");
+  }
+
+  @Test
   void suggest_redacting_the_family_but_not_the_professionals() {
     BundlePreview preview =
         new BundlePreview(
@@ -51,7 +102,9 @@ class SubjectAccessPagesTest {
             List.of("Bo <Reed>", "Cy Reed"),
             List.of("Dr Lee"),
             List.of(),
-            List.of("T-1 is also about Bo <Reed>."));
+            List.of("T-1 is also about Bo <Reed>."),
+            List.of(),
+            List.of());
 
     assertThat(
             TestPageRenderer.page(

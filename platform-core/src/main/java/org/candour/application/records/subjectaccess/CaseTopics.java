@@ -1,0 +1,213 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectAnswers;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Referrer;
+import org.candour.engine.audit.AuditFields;
+import org.candour.engine.audit.AuditSubject;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+
+/** Says whose each entry and answer of a case is, and which are warnings or restricted. */
+final class CaseTopics {
+  private final CaseView view;
+  private final Map<Long, JournalEntry> entries = new HashMap<>();
+  private final Map<Long, JournalEvent> unrestricted = new HashMap<>();
+  private final Map<String, RecordedPerson> people = new LinkedHashMap<>();
+  private final Set<String> policyQuestions = new HashSet<>();
+
+  CaseTopics(CaseView view) {
+    this.view = view;
+    view.history().forEach(entry -> entries.put(entry.sequence(), entry));
+    view.withoutRestricted()
+        .history()
+        .forEach(entry -> unrestricted.put(entry.sequence(), entry.event()));
+    for (Framework version : view.frameworks().versions()) {
+      policyQuestions.addAll(version.facts().keySet());
+      version.questions().forEach(question -> policyQuestions.add(question.id()));
+    }
+    Stream.concat(
+            view.family().members().stream(),
+            Family.includingRemoved(view.history()).members().stream())
+        .forEach(member -> people.computeIfAbsent(member.id(), id -> familyMember(member)));
+    view.history().forEach(this::addPerson);
+  }
+
+  private RecordedPerson familyMember(FamilyMember member) {
+    boolean subject =
+        view.family().subjects().stream().anyMatch(other -> other.id().equals(member.id()));
+    String added =
+        view.history().stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof FamilyEvent.RelativeAdded relative
+                        && relative.member().equals(member.id()))
+            .map(entry -> " in entry " + entry.sequence())
+            .findFirst()
+            .orElse("");
+    return new RecordedPerson(
+        member.id(), member.identity(), (subject ? "subject" : "family member") + added);
+  }
+
+  private void addPerson(JournalEntry entry) {
+    JournalEvent event = entry.event();
+    if (event instanceof ReviewEvent.ReviewOpened
+        && Referrer.FIELDS.stream().anyMatch(field -> event.answers().containsKey(field.id()))) {
+      addPerson(referrerId(entry), entry, Referrer.NAME, "referrer");
+    }
+    personId(entry)
+        .ifPresent(
+            id -> {
+              if (event instanceof CommissionEvent) {
+                addPerson(id, entry, CommissionEvent.NAME, "candidate");
+              } else if (event instanceof AuditEvent) {
+                addPerson(id, entry, AuditFields.NAME, "audit subject");
+              } else {
+                addPerson(
+                    id,
+                    entry,
+                    ContactFields.NAME,
+                    Contacts.isPractitioner(id) ? "practitioner" : "family member");
+              }
+            });
+  }
+
+  private void addPerson(String id, JournalEntry entry, String nameField, String role) {
+    Optional<String> name =
+        Optional.ofNullable(entry.event().answers().get(nameField))
+            .map(Value::open)
+            .filter(Value.Text.class::isInstance)
+            .map(Value::displayText);
+    people.putIfAbsent(id, RecordedPerson.named(id, name, role + " in entry " + entry.sequence()));
+  }
+
+  private static String referrerId(JournalEntry referral) {
+    return "referrer-" + referral.sequence();
+  }
+
+  private Optional<String> personId(JournalEntry entry) {
+    JournalEvent event = entry.event();
+    if (event instanceof CommissionEvent.CandidateRecorded) {
+      return Optional.of("candidate-" + entry.sequence());
+    }
+    String audited =
+        RecordLoader.auditSubjectId(
+            event instanceof AuditEvent.AuditConcernUpdated update
+                ? entries.getOrDefault(update.concern(), entry).event()
+                : event);
+    return audited.equals(AuditSubject.SELF)
+        ? Optional.of(RecordLoader.personIn(event)).filter(id -> !id.isEmpty())
+        : Optional.of("audit-" + audited);
+  }
+
+  List<RecordedPerson> people() {
+    return List.copyOf(people.values());
+  }
+
+  /**
+   * Returns the topics of an entry as a whole. A correction's reason may repeat what it corrects.
+   */
+  List<Topic> ofEntry(JournalEntry entry, List<Field> fields) {
+    List<Topic> topics = new ArrayList<>();
+    JournalEntry original = original(entry);
+    personId(original).map(people::get).map(RecordedPerson::topic).ifPresent(topics::add);
+    if (entry.event() instanceof CorrectionEvent.Corrected correction) {
+      fields.stream()
+          .filter(field -> field.id().equals(correction.field()))
+          .forEach(field -> ofAnswer(original, field).ifPresent(topics::add));
+    }
+    if (original.event() instanceof ReturnEvent.ReturnRestricted
+        || isRestrictedFile(original.sequence())) {
+      topics.add(Topic.restricted(original.sequence()));
+    }
+    return topics;
+  }
+
+  boolean isRestrictedFile(long sequence) {
+    JournalEntry entry = entries.get(sequence);
+    return entry != null
+        && entry.event().attachedFile().isPresent()
+        && !entry.event().equals(unrestricted.get(sequence));
+  }
+
+  private JournalEntry original(JournalEntry entry) {
+    JournalEntry earlier =
+        entry.event() instanceof CorrectionEvent.Corrected correction
+                && correction.place() < entry.sequence()
+            ? entries.get(correction.place())
+            : null;
+    return earlier == null ? entry : original(earlier);
+  }
+
+  /** Returns the topic that one answer has besides those of its entry. */
+  Optional<Topic> ofAnswer(JournalEntry entry, Field field) {
+    JournalEvent event = entry.event();
+    String where = "entry " + entry.sequence();
+    if (event instanceof CorrectionEvent.Corrected && !original(entry).equals(entry)) {
+      return Optional.empty();
+    }
+    if (event instanceof FamilyEvent.SubjectRecorded recorded) {
+      return QuestionTopics.of(
+          field, Optional.ofNullable(people.get(recorded.member())), true, where);
+    }
+    if (personId(entry).isPresent()) {
+      return QuestionTopics.isWarning(field)
+          ? Optional.of(Topic.warning(entry.sequence() + "-" + field.id(), field.label(), where))
+          : Optional.empty();
+    }
+    if (Referrer.field(field.id()).isPresent()) {
+      return Optional.of(
+          Optional.ofNullable(people.get(referrerId(entry)))
+              .map(RecordedPerson::topic)
+              .orElseGet(() -> Topic.unattributed(field.id(), field.label())));
+    }
+    if (event instanceof ReportEvent.ReportSectionSaved) {
+      return ReportEvent.ReportSectionSaved.questionOf(field.id())
+          .flatMap(view.framework()::field)
+          .flatMap(question -> QuestionTopics.of(question, Optional.empty(), false, where));
+    }
+    if (event.attachedFile().isPresent() || !policyQuestions.contains(field.id())) {
+      return Optional.empty();
+    }
+    Optional<RecordedPerson> subject =
+        view.family().subjects().stream()
+            .filter(
+                member ->
+                    new SubjectAnswers(view, view.history(), member.id())
+                        .includes(entry, field.id()))
+            .findFirst()
+            .map(member -> people.get(member.id()));
+    boolean atReferral =
+        event instanceof ReviewEvent.ReviewOpened || event instanceof ReviewEvent.FactsRecorded;
+    return QuestionTopics.of(field, subject, atReferral, where);
+  }
+
+  /** Returns what is left of an answer without restricted material. */
+  Optional<Value> unrestricted(JournalEntry entry, Field field) {
+    return Optional.ofNullable(unrestricted.get(entry.sequence()))
+        .map(event -> event.answers().get(field.id()));
+  }
+}

@@ -1,0 +1,62 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.engine.assessment.RestrictedContent;
+
+/**
+ * One passage of a record, with what decides whether the redacted copy has it.
+ *
+ * @param unrestricted what remains of it if it quotes restricted material
+ * @param identifying whether it is only a name, address, date or number, which a twin may share
+ */
+record RecordLine(
+    Passage passage, List<Topic> topics, Optional<Passage> unrestricted, boolean identifying) {
+  static RecordLine of(Passage passage) {
+    return new RecordLine(passage, List.of(), Optional.empty(), false);
+  }
+
+  static RecordLine of(Field field, Value value, List<Topic> topics) {
+    Meaning meaning = QuestionTopics.meaningOf(field);
+    boolean identifying =
+        (field.kind() != FieldKind.NARRATIVE
+                && (meaning.identifiesSubject() || meaning == Meaning.ADDRESS))
+            || DetailSearch.isContactDetail(value.displayText());
+    return new RecordLine(
+        RecordLoader.passage(field, value),
+        topics,
+        Optional.empty(),
+        identifying && !topics.isEmpty());
+  }
+
+  RecordLine restricted(Topic restriction, Optional<Passage> remainder) {
+    return new RecordLine(
+        passage, Stream.concat(topics.stream(), Stream.of(restriction)).toList(), remainder, false);
+  }
+
+  /** Returns what is printed, with its label if it is restricted. */
+  List<Passage> printed() {
+    return topics.stream().anyMatch(topic -> topic.kind() == Topic.Kind.RESTRICTED)
+        ? labelled(passage)
+        : List.of(passage);
+  }
+
+  /** A table's name is not printed, so its label goes above it. */
+  static List<Passage> labelled(Passage restricted) {
+    if (restricted instanceof Passage.Answer answer) {
+      return List.of(new Passage.Answer(label(answer.question()), answer.text()));
+    }
+    String name = restricted instanceof Passage.Table table ? table.name() : "Quotation";
+    return List.of(new Passage.Words(label(name)), restricted);
+  }
+
+  private static String label(String name) {
+    return name.endsWith(RestrictedContent.LABEL) ? name : name + RestrictedContent.LABEL;
+  }
+}

@@ -1,0 +1,43 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+
+/** One answer or cell, which is sought in free text while any of its topics is left out. */
+record RecordedDetail(List<Topic> topics, Meaning meaning, Value value) {
+  static Stream<RecordedDetail> in(List<Topic> topics, Field field, Value value) {
+    if (!(value.open() instanceof Value.Rows table)) {
+      return Stream.of(new RecordedDetail(topics, QuestionTopics.meaningOf(field), value.open()));
+    }
+    return RecordLoader.columns(field, table).stream()
+        .flatMap(
+            column ->
+                table.rows().stream()
+                    .flatMap(row -> Stream.ofNullable(row.get(column.id())))
+                    .flatMap(cell -> in(topics, column, cell)));
+  }
+
+  /** Returns it without the sentences that remain once a restricted quotation has been removed. */
+  RecordedDetail without(Passage remainder) {
+    if (!(value instanceof Value.Text text)) {
+      return this;
+    }
+    String removed =
+        DetailSearch.SENTENCE_END
+            .splitAsStream(text.text())
+            .filter(
+                sentence ->
+                    RecordSection.texts(remainder).noneMatch(open -> open.contains(sentence)))
+            .collect(Collectors.joining("\n"));
+    return new RecordedDetail(topics, meaning, new Value.Text(removed));
+  }
+
+  boolean isRestricted() {
+    return topics.stream().anyMatch(topic -> topic.kind() == Topic.Kind.RESTRICTED);
+  }
+}

@@ -1,0 +1,292 @@
+package org.candour.application.records.subjectaccess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.RestrictableReturn;
+import org.candour.application.SearchScenario;
+import org.candour.application.Siblings;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.engine.Northshire;
+import org.candour.engine.PathwayFixtures;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("The redacted copy")
+class RedactedCopyTest {
+  private static final String MOTHER = "relative-2";
+  private static final String FATHER = "relative-3";
+  private static final String WARNING = "She has fled to her aunt’s in Whitby.";
+
+  private record Request(Casework casework, TenantUser user, String reference, PersonQuery query) {
+    Selection selection(Optional<String> requester, Map<String, InclusionReason> inclusions) {
+      RecordId id = new RecordId(RecordId.Kind.CASE, reference);
+      return new Selection(
+          query,
+          Map.of(id, Selection.Scope.WHOLE),
+          Set.of(),
+          requester.map(person -> Map.of(id, person)).orElse(Map.of()),
+          inclusions);
+    }
+
+    Selection selection() {
+      return selection(Optional.empty(), Map.of());
+    }
+
+    String copy(Selection selection) {
+      return casework
+          .subjectAccess()
+          .redactedCopy(user, selection, List.of())
+          .orElseThrow()
+          .documents()
+          .toString();
+    }
+
+    String copy() {
+      return copy(selection());
+    }
+
+    String full(SearchScenario at) {
+      return casework
+          .subjectAccess()
+          .bundle(user, selection(), at.attachments())
+          .orElseThrow()
+          .documents()
+          .toString();
+    }
+
+    List<BundlePreview.LeftOut> leftOut() {
+      return casework.subjectAccess().preview(user, selection()).orElseThrow().leftOut();
+    }
+  }
+
+  private static Request request(Siblings family, String name, String... born) {
+    return new Request(
+        family.casework(),
+        family.manager(),
+        family.reference(),
+        new PersonQuery(List.of(name), Stream.of(born).map(LocalDate::parse).findFirst()));
+  }
+
+  private static Value text(String text) {
+    return new Value.Text(text);
+  }
+
+  private static Siblings family(SearchScenario at) {
+    Siblings family = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
+    Stream.of(
+            new FamilyCommand.AddRelative(
+                Map.of(
+                    "name",
+                    text("Leanne Voss"),
+                    "relationship",
+                    new Value.Choice("mother"),
+                    "address",
+                    text("3 Quince Lane, Oakby, OK1 2AB"),
+                    "do-not-contact",
+                    new Value.YesNo(true))),
+            new FamilyCommand.AddRelative(
+                Map.of(
+                    "name",
+                    text("Dean Hartwell"),
+                    "relationship",
+                    new Value.Choice("father"),
+                    "address",
+                    text("8 Medlar Street"))),
+            new ContactCommand.ChangeContactDetails(
+                Siblings.OSCAR, Map.of("postal-address", text("7 Damson Road"))),
+            new ContactCommand.ChangeContactDetails(
+                MOTHER, Map.of("telephone", text("07700 900123"))),
+            new ContactCommand.ChangeContactDetails(
+                FATHER, Map.of("safety-warning", text(WARNING), "language", text("Large print"))),
+            new ContactCommand.NoteContact(FATHER, "He asked about the funeral."),
+            new ContactCommand.NoteContact(Siblings.OSCAR, "Nightmares."),
+            new ContactCommand.AddPractitioner(
+                Map.of("name", text("Priya Nandra"), "email", text("visitor@example.org"))))
+        .forEach(family::execute);
+    return family;
+  }
+
+  @Test
+  void does_not_tell_a_sibling_where_the_others_live(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = family(at);
+    at.minute(
+        at.reference(),
+        "Leanne is now at QUINCE LN in Oakby, on +44 7700 900 123. He was born 3/9/18. Transport was agreed.");
+    Request evie = request(family, "Evie Hartwell", "2023-05-14");
+    String[] others = {
+      "Leanne",
+      "Quince",
+      "QUINCE",
+      "Oakby",
+      "OK1",
+      "7700",
+      "Damson",
+      "3/9/18",
+      "September 2018",
+      "Nightmares",
+      "Nandra",
+      "visitor@",
+      "Whitby",
+      "Do not contact",
+      "redacted copy leaves out"
+    };
+
+    assertThat(evie.full(at)).contains(others);
+    assertThat(evie.copy())
+        .doesNotContain(others)
+        .contains("text=14 May 2023", "Transport was agreed.");
+
+    Selection minutes =
+        new Selection(
+            evie.query(),
+            Map.of(
+                new RecordId(RecordId.Kind.MEETING, "panel/" + at.meeting()),
+                Selection.Scope.EXTRACTS),
+            Set.of());
+    at.minute(SearchScenario.OTHER_BUSINESS, "Flowers for Evie Hartwell went to Quince Lane.");
+    assertThat(evie.copy(minutes)).contains("Flowers for Evie Hartwell").doesNotContain("Quince");
+  }
+
+  @Test
+  void has_a_warning_about_the_requester_only_by_a_recorded_choice(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Request dean = request(family(at), "Dean Hartwell");
+    at.note("manager", at.reference(), "Remember: she has fled to her aunt's in Whitby");
+
+    assertThat(dean.copy(dean.selection(Optional.of(FATHER), Map.of())))
+        .contains("8 Medlar Street", "Large print", "about the funeral", "Remember")
+        .doesNotContain("Whitby", "warning", "14 May 2023");
+
+    String warning =
+        dean.leftOut().stream()
+            .filter(item -> item.description().contains("Safety warning"))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    assertThat(
+            dean.copy(
+                dean.selection(
+                    Optional.of(FATHER), Map.of(warning, InclusionReason.ALREADY_KNOWN))))
+        .contains(WARNING)
+        .doesNotContain("Quince");
+    assertThat(at.accessLog(at.reference()).toString())
+        .containsOnlyOnce(
+            "included because the requester already knows it: safety information in entry")
+        .contains("requester identified as")
+        .doesNotContain("Whitby", "Dean");
+  }
+
+  @Test
+  void does_not_guess_who_the_requester_is(TestStore db) {
+    Siblings family = family(SearchScenario.on(db));
+    Request oscar = request(family, "Oscar Hartwell", "2018-09-03");
+
+    assertThat(oscar.copy()).contains("Damson");
+    assertThat(request(family, "Oscar Hartwell").copy())
+        .as("a name alone")
+        .doesNotContain("Damson");
+    assertThat(request(family, "Otto Hartwell", "2018-09-03").copy())
+        .as("a twin")
+        .doesNotContain("Damson");
+    family.execute(
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "name",
+                text("Oscar Hartwell"),
+                "relationship",
+                new Value.Choice("paternal-grandfather"),
+                "address",
+                text("1 Sloe Way"))));
+    assertThat(oscar.copy()).as("a namesake").doesNotContain("Damson", "Sloe");
+  }
+
+  @Test
+  void leaves_out_a_correction_to_the_details_of_someone_else(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    String reference = at.refer("Kit Hawthorn", "A fall.");
+    CaseView view = at.casework().cases().view(at.manager(), reference).orElseThrow();
+    long named =
+        view.history().stream()
+            .filter(entry -> entry.event().answers().containsKey("name"))
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+    PanelFixture.done(
+        at.casework()
+            .cases()
+            .execute(
+                at.manager(),
+                reference,
+                new CorrectionCommand.Correct(named, "name", text("Kit Blackthorn")),
+                new CommandOptions(
+                    EntryBasis.ACT,
+                    Optional.empty(),
+                    Optional.of("Adopted."),
+                    Optional.of(view.tag()),
+                    Optional.empty())));
+    Request neighbour =
+        new Request(
+            at.casework(),
+            at.manager(),
+            reference,
+            new PersonQuery(List.of("Jo Li"), Optional.empty()));
+
+    assertThat(neighbour.full(at)).contains("Blackthorn", "Adopted");
+    assertThat(neighbour.copy()).contains("A fall.").doesNotContain("thorn", "Adopted");
+  }
+
+  @Test
+  void leaves_out_what_the_full_bundle_labels_as_restricted(TestStore db) throws IOException {
+    SearchScenario at = SearchScenario.on(db);
+    RestrictableReturn sent =
+        new RestrictableReturn(
+                at.panel(),
+                Northshire.version(
+                    1, LocalDate.of(2026, 1, 1), PathwayFixtures.withRestrictableReturns()),
+                at.reference())
+            .send();
+    long file =
+        sent.attach(at.attachments(), "Surveillance.txt", "Log.".getBytes(StandardCharsets.UTF_8));
+    at.note("manager", sent.reference(), "They say: a neighbour is our source.");
+    sent.restrict(Set.of("intelligence", "events"), Set.of(file));
+    Request request =
+        new Request(
+            sent.casework(),
+            at.manager(),
+            sent.reference(),
+            new PersonQuery(List.of("Jo Li"), Optional.empty()));
+
+    assertThat(request.full(at))
+        .contains(
+            RestrictableReturn.SECRET,
+            RestrictableReturn.EVENT,
+            "Surveillance",
+            RestrictedContent.LABEL + "], Table[",
+            RestrictedContent.LABEL + ", text=They say");
+    assertThat(request.copy())
+        .contains(RestrictableReturn.OPEN, "They say")
+        .doesNotContain("neighbour", "fears", "Covert", "Surveillance", "estricted");
+  }
+}
