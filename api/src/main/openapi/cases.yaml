@@ -2671,8 +2671,13 @@ components:
     MergedChronology:
       x-record: org.candour.api.cases.family.ChronologyResponse
       properties:
-        headline: { description: "How long before the incident the subject was last seen, or else the totals." }
+        headline: { description: "How long before the incident a subject was last seen, or how many subjects have such a gap, or else the totals." }
         complete: { description: Whether the caller can read every chronology that has been sent. }
+        incident: { description: "The first subject's incident, or else their death. `subjects` has each person's own." }
+    MergedChronologySubject:
+      x-record: org.candour.api.cases.family.ChronologyResponse$Subject
+      properties:
+        finding: { description: "How long before their incident they were last seen, if that is 4 weeks or more." }
     MergedChronologyEvent:
       x-record: org.candour.api.cases.family.ChronologyResponse$Event
       properties:
@@ -2680,7 +2685,8 @@ components:
         earliestDay: { description: "The date, or the first possible day of a partial date." }
         date: { description: The date as text. }
         comments: { description: "The policy's own columns, each with its heading." }
-        subjectSeen: { description: Absent if the agency did not say. }
+        subjectSeen: { description: Whether any subject was seen. Absent if the agency did not say. }
+        whoSeen: { description: "The ids of the subjects who were seen, if the agency said which." }
         mentions: { description: The ids of the family members whose first name is in the text. }
     GenogramOmission:
       x-record: org.candour.api.cases.family.FamilyResponse$Omission

@@ -414,6 +414,7 @@ components:
         narrative of at most 20,000. For a group or chronology it is a list of entries, each with answers keyed by
         part id. A partial date is a year and month, such as 2019-03, or a year. Use `{"notKnown": true}` for not
         known, and `{"none": true}` for none if the question allows it.
+        A chronology entry with `"subject-seen": true` can say which subjects, by member id: `"whoSeen": "subject,relative-1"`.
         Money is a string of pounds, such as "1200.50". A person is a name, optionally followed by an email address.
         For a document, send the number of a version, or nothing for the latest; it is returned as
         `{"version": 3, "sha256": "…"}`.

@@ -36,6 +36,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.SeenSubjects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -215,7 +216,8 @@ class DeclarationBeforePapersTest {
                   seen(story, PeopleFixtures.NURSE).journal(),
                   review,
                   paperStatus.paper(),
-                  story.assessment().knownAt())
+                  story.assessment().knownAt(),
+                  SeenSubjects.NONE)
               .stream()
               .map(PaperSource::outcome)
               .toList());

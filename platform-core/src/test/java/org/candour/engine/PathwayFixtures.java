@@ -84,19 +84,18 @@ public final class PathwayFixtures {
 
   /** The rapid review, with returns that ask for a note, intelligence and a chronology. */
   public static ReviewType withRestrictableReturns() {
+    return withChronologyColumns(Map.of(Chronology.KEY_EVENT, "Key event"));
+  }
+
+  /** The same, with these columns after the date and event. */
+  public static ReviewType withChronologyColumns(Map<String, String> columns) {
     ReviewType plain = rapidReview(10);
     Step returns =
         returns(
             10,
             may(NOTE),
             may(RuleFixtures.personal("intelligence", "Intelligence", FieldKind.NARRATIVE)),
-            may(
-                Chronology.field(
-                    "events",
-                    "Events",
-                    Optional.empty(),
-                    Optional.empty(),
-                    Map.of(Chronology.KEY_EVENT, "Key event"))));
+            may(Chronology.field("events", "Events", Optional.empty(), Optional.empty(), columns)));
     return with(
         plain,
         plain.steps().stream()

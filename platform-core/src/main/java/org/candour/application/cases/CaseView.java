@@ -29,6 +29,7 @@ import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.tasks.VisibleTask;
@@ -336,5 +337,10 @@ public record CaseView(
         .findFirst()
         .flatMap(known -> Referrer.detail(known.event().answers(), Referrer.ORGANISATION))
         .orElse(Referrer.UNLISTED);
+  }
+
+  /** Returns the subjects as a chronology names them. */
+  public SeenSubjects seenSubjects() {
+    return SeenSubjects.of(family, history());
   }
 }

@@ -52,7 +52,8 @@ public record PaperView(
     if (!paperStatus.against().isEmpty()) {
       return hidden(view, Optional.of(paperStatus));
     }
-    List<PaperSource> drawn = Engine.paperSources(view.history(), review, paperStatus.paper(), now);
+    List<PaperSource> drawn =
+        Engine.paperSources(view.history(), review, paperStatus.paper(), now, view.seenSubjects());
     boolean partly =
         drawn.stream().anyMatch(paperSource -> view.redacted().contains(paperSource.sequence()))
             || view.unseen().stream()
@@ -63,7 +64,7 @@ public record PaperView(
         Optional.of(paperStatus),
         drawn,
         partly,
-        Engine.mergedRows(view.history(), review, paperStatus.paper(), now));
+        Engine.mergedRows(view.history(), review, paperStatus.paper(), now, view.seenSubjects()));
   }
 
   private static PaperView hidden(CaseView view, Optional<PaperStatus> paperStatus) {

@@ -28,6 +28,30 @@ public record Drawing(int width, int height, String description, List<Shape> sha
     return PngWriter.write(this);
   }
 
+  /** Returns the shapes with their origin moved to a point, to be part of a larger drawing. */
+  public List<Shape> shapesAt(int x, int y) {
+    return shapes.stream().map(shape -> moved(shape, x, y)).toList();
+  }
+
+  private static Shape moved(Shape shape, int x, int y) {
+    if (shape instanceof Circle circle) {
+      return new Circle(circle.x + x, circle.y + y, circle.radius, circle.fill, circle.stroke);
+    }
+    if (shape instanceof Polygon polygon) {
+      return new Polygon(moved(polygon.points, x, y), polygon.fill, polygon.stroke);
+    }
+    if (shape instanceof Line line) {
+      return new Line(moved(line.points, x, y), line.stroke, line.dashed);
+    }
+    Label label = (Label) shape;
+    return new Label(
+        label.x + x, label.y + y, label.text, label.size, label.bold, label.centred, label.fill);
+  }
+
+  private static List<Point> moved(List<Point> points, int x, int y) {
+    return points.stream().map(point -> new Point(point.x + x, point.y + y)).toList();
+  }
+
   /** One element of a drawing. */
   public sealed interface Shape {}
 

@@ -3,11 +3,13 @@ package org.candour.domain.form;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
@@ -27,8 +29,14 @@ public final class Chronology {
   public static final String EVENT = "event";
   public static final String MEANING = "meaning";
 
-  /** An optional yes or no column: whether the subject of the review was seen. */
+  /** An optional yes or no column: whether any subject of the review was seen. */
   public static final String SEEN = "subject-seen";
+
+  /**
+   * Qualifies a yes in {@link #SEEN}: the member ids of those who were seen, separated by commas.
+   * It is not a column, so release 1.0.0 reads the plain yes, and it holds no name to erase.
+   */
+  public static final String WHO_SEEN = "whoSeen";
 
   /** An optional yes or no column: whether the agency regards the event as key. */
   public static final String KEY_EVENT = "key-event";
@@ -99,6 +107,28 @@ public final class Chronology {
         };
     Field field = new Field(id, name, Optional.empty(), kind, List.of(), true);
     return new GroupSubfield(field, id.equals(DAY) || id.equals(EVENT));
+  }
+
+  /** Whether a field is a chronology that asks if the subject was seen. */
+  public static boolean asksWhoSeen(Field field) {
+    return field.kind() == FieldKind.CHRONOLOGY
+        && field.parts().stream().anyMatch(part -> part.field().id().equals(SEEN));
+  }
+
+  /** Returns the ids of the subjects who were seen; none if the entry does not say. */
+  public static List<String> whoSeen(Map<String, Value> entry) {
+    return entry.get(WHO_SEEN) instanceof Value.Choice ids
+        ? List.of(ids.option().split(",", -1))
+        : List.of();
+  }
+
+  /** Returns the cells that say that these subjects, and no others, were seen. */
+  public static Map<String, Value> sightingOf(Collection<String> members) {
+    return Map.of(
+        SEEN,
+        new Value.YesNo(true),
+        WHO_SEEN,
+        new Value.Choice(String.join(",", new TreeSet<>(members))));
   }
 
   /** Returns the earliest possible date of an entry, or empty if unknown. */

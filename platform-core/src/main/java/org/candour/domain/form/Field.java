@@ -329,6 +329,9 @@ public record Field(
   }
 
   private boolean isUnknownPart(String part) {
+    if (part.equals(Chronology.WHO_SEEN) && Chronology.asksWhoSeen(this)) {
+      return false;
+    }
     return parts.stream().noneMatch(groupSubfield -> groupSubfield.field().id().equals(part));
   }
 

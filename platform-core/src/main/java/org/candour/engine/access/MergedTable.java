@@ -14,6 +14,7 @@ import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.validation.KnownEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -67,13 +68,15 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
       Paper.Merge merge,
       Optional<Field> asked,
       List<KnownEntry> from,
-      RestrictedContent restricted) {
+      RestrictedContent restricted,
+      SeenSubjects subjects) {
     List<GroupSubfield> parts = asked.map(Field::parts).orElse(List.of());
     List<Line> lines = new ArrayList<>();
     int empty = 0;
     for (KnownEntry known : from) {
       Value value = known.event().answers().getOrDefault(merge.question(), new Value.NotKnown());
-      if (value.open() instanceof Value.Rows rows) {
+      if (asked.map(field -> subjects.worded(field, value)).orElse(value).open()
+          instanceof Value.Rows rows) {
         Optional<String> agency = PaperSource.agencyOf(known.event());
         boolean marked = restricted.covers(known.sequence(), merge.question());
         rows.rows().stream()

@@ -21,6 +21,8 @@ import org.candour.engine.assessment.ReviewAgencies;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
@@ -148,6 +150,11 @@ public record PaperAccessPolicy(
 
   /** Returns the compiler for a paper's content. */
   public PaperCompiler compiler(Paper paper) {
-    return new PaperCompiler(paper, review, caseFile.journal(), at);
+    return new PaperCompiler(
+        paper,
+        review,
+        caseFile.journal(),
+        at,
+        SeenSubjects.of(Family.of(caseFile.journal(), at), caseFile.journal()));
   }
 }

@@ -15,6 +15,7 @@ import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -22,7 +23,8 @@ import org.candour.engine.validation.KnownEntry;
  * Compiles a paper's content from the effective entries of a journal, either the whole journal or
  * the part that one user may see.
  */
-public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, Instant at) {
+public record PaperCompiler(
+    Paper paper, ReviewStatus review, Journal journal, Instant at, SeenSubjects subjects) {
   static Stream<KnownEntry> entries(ReviewStatus review, Journal journal, Instant at) {
     return journal
         .asOf(at)
@@ -54,7 +56,8 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
                     merge,
                     paper.mergedField(review.type()),
                     entries(),
-                    RestrictedContent.in(journal)));
+                    RestrictedContent.in(journal),
+                    subjects));
   }
 
   private PaperSource sources(KnownEntry known) {
@@ -87,11 +90,12 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
         .toList();
   }
 
-  private static PaperSource.Line line(Field field, Value value) {
+  private PaperSource.Line line(Field field, Value value) {
     return new PaperSource.Line(
         field.label(),
         field.displayText(value),
-        field.kind() == FieldKind.CHRONOLOGY && value.open() instanceof Value.Rows rows
+        field.kind() == FieldKind.CHRONOLOGY
+                && subjects.worded(field, value) instanceof Value.Rows rows
             ? Optional.of(MergedTable.of(field, rows))
             : Optional.empty());
   }

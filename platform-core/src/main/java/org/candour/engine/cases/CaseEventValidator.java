@@ -50,6 +50,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigrationValidator;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.files.AttachmentValidator;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.retention.RetentionValidator;
@@ -102,6 +103,7 @@ public final class CaseEventValidator {
         .ifPresent(key -> CommissionValidator.checkOwnReview(key, context, caseFile, result));
     ReviewEventValidator.requireReaderOfFacts(event, context, readership, result);
     AnsweredDeadlineValidator.validate(event, context, result);
+    result.addViolation(SeenSubjects.validate(event.answers(), caseFile.journal()));
     dispatch(event, context, caseFile, readership, result);
     new OpenChallengeValidator(context, result).validate(event);
     new PublicationValidator(context, caseFile, readership, result).validateEffectOf(event);

@@ -24,19 +24,25 @@ public final class Kinship {
   private final Set<Tie> ties = new LinkedHashSet<>();
   private final Map<String, String> unresolved = new HashMap<>();
 
-  /** Resolves direct relationships first, because the others go through a parent. */
+  /**
+   * Resolves relationships in rounds, because one may go through a parent that another gives. Each
+   * round uses only the parents of earlier rounds, so the order of entry does not matter.
+   */
   public Kinship(Family family) {
     this.family = family;
-    for (boolean indirect : new boolean[] {false, true}) {
-      for (FamilyMember member : family.relatives()) {
-        member.links().stream()
-            .filter(link -> link.relationship().throughParent().isPresent() == indirect)
-            .forEach(link -> resolve(member, link));
+    List<Tie> known;
+    do {
+      known = ties();
+      unresolved.clear();
+      for (FamilyMember member : family.members()) {
+        for (FamilyMember.Link link : member.links()) {
+          resolve(member, link, known);
+        }
       }
-    }
+    } while (ties.size() > known.size());
   }
 
-  private void resolve(FamilyMember member, FamilyMember.Link link) {
+  private void resolve(FamilyMember member, FamilyMember.Link link, List<Tie> known) {
     Relationship.Kind kind = link.relationship().kind();
     Optional<Sex> through = link.relationship().throughParent();
     if (family.member(link.to()).isEmpty()) {
@@ -48,7 +54,8 @@ public final class Kinship {
           member.id(), "Only parents, children, siblings and partners are drawn.");
       return;
     }
-    List<String> others = through.map(sex -> parentsOf(link.to(), sex)).orElse(List.of(link.to()));
+    List<String> others =
+        through.map(sex -> parentsOf(link.to(), sex, known)).orElse(List.of(link.to()));
     if (others.size() != 1) {
       String parent = through.equals(Optional.of(Sex.FEMALE)) ? "mother" : "father";
       unresolved.put(
@@ -77,8 +84,9 @@ public final class Kinship {
         .toList();
   }
 
-  private List<String> parentsOf(String child, Sex sex) {
+  private List<String> parentsOf(String child, Sex sex, List<Tie> known) {
     return parentsOf(child).stream()
+        .filter(parent -> known.contains(new Tie(Relationship.Kind.PARENT, parent, child)))
         .filter(parent -> family.member(parent).flatMap(FamilyMember::sex).equals(Optional.of(sex)))
         .toList();
   }

@@ -28,6 +28,7 @@ import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.web.CasePageFixture;
@@ -245,7 +246,11 @@ class CasePageFactoryTest {
             .flatMap(
                 paper ->
                     new PaperCompiler(
-                            paper, review, Journal.of(view.history()), CasePageFixture.NOW)
+                            paper,
+                            review,
+                            Journal.of(view.history()),
+                            CasePageFixture.NOW,
+                            SeenSubjects.NONE)
                         .sources().stream())
             .filter(source -> source.step().equals("agency-summaries"))
             .toList();

@@ -7,14 +7,27 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 
 /** The agencies' chronologies in a case, merged in date order. */
 public record ChronologyResponse(
-    String headline, boolean complete, Optional<LocalDate> incident, List<Event> events)
+    String headline,
+    boolean complete,
+    Optional<LocalDate> incident,
+    List<Event> events,
+    List<Subject> subjects)
     implements JsonResponse {
+  /** One subject's own dates, and any gap in their sightings. */
+  public record Subject(
+      String member,
+      Optional<LocalDate> incident,
+      Optional<LocalDate> death,
+      Optional<String> finding) {}
+
   /** One event. */
   public record Event(
       Optional<String> agency,
@@ -28,15 +41,23 @@ public record ChronologyResponse(
       List<String> comments,
       Optional<Boolean> subjectSeen,
       boolean keyEvent,
-      List<String> mentions) {}
+      List<String> mentions,
+      List<String> whoSeen) {}
 
   static ChronologyResponse of(CaseView view) {
     CaseChronology chronology = CaseChronology.of(view);
+    Facts facts = view.assessment().facts();
     return new ChronologyResponse(
         chronology.headline(),
         chronology.complete(),
-        chronology.incident(),
-        chronology.events().stream().map(event -> event(event, view.family())).toList());
+        facts.dayOf(Meaning.INCIDENT_DATE).or(() -> facts.dayOf(Meaning.SUBJECT_DEATH)),
+        chronology.events().stream().map(event -> event(event, view.family())).toList(),
+        chronology.subjects().stream()
+            .map(
+                subject ->
+                    new Subject(
+                        subject.member(), subject.incident(), subject.death(), subject.finding()))
+            .toList());
   }
 
   private static Event event(ChronologyEvent event, Family family) {
@@ -52,6 +73,7 @@ public record ChronologyResponse(
         event.comments(),
         event.seen(),
         event.isKey(),
-        event.mentioned(family));
+        event.mentioned(family),
+        Chronology.whoSeen(event.cells()));
   }
 }

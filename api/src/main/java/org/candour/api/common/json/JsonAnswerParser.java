@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
@@ -139,6 +140,13 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
       }
       value.ifPresent(v -> row.put(part.field().id(), v));
     }
+    Optional<String> who = text(entry.path(Chronology.WHO_SEEN));
+    if (who.isPresent()
+        && Chronology.asksWhoSeen(group)
+        && entry.path(Chronology.SEEN).booleanValue()) {
+      row.putAll(
+          Chronology.sightingOf(Stream.of(who.get().split(",", -1)).map(String::strip).toList()));
+    }
     boolean others = entry.size() > row.size();
     return entry.isObject() && !others ? Optional.of(row) : Optional.empty();
   }
@@ -190,7 +198,9 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
                   + field.parts().stream()
                       .map(part -> part.field().id())
                       .collect(Collectors.joining(", "))
-                  + ".";
+                  + (Chronology.asksWhoSeen(field)
+                      ? ". If subject-seen is true, whoSeen can give member ids, separated by commas."
+                      : ".");
         };
   }
 }

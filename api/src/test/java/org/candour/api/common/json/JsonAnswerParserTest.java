@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
@@ -35,7 +36,19 @@ class JsonAnswerParserTest {
           false);
   private static final JsonAnswerParser ANSWERS =
       new JsonAnswerParser(
-          Map.of("household", List.of(HOUSEHOLD), "name", List.of(field("name", FieldKind.TEXT))));
+          Map.of(
+              "events",
+              List.of(
+                  Chronology.field(
+                      "events",
+                      "Events",
+                      Optional.empty(),
+                      Optional.empty(),
+                      Map.of(Chronology.SEEN, "Seen"))),
+              "household",
+              List.of(HOUSEHOLD),
+              "name",
+              List.of(field("name", FieldKind.TEXT))));
 
   private static Field field(String id, FieldKind kind) {
     return new Field(id, id, Optional.empty(), kind, List.of(), true);
@@ -139,5 +152,16 @@ class JsonAnswerParserTest {
               .contains("must be a list of entries, each with: name, born."),
           invalid.reasons().toString());
     }
+  }
+
+  @Test
+  void can_say_who_was_seen_only_beside_a_yes() throws Exception {
+    assertEquals(
+        new Value.Rows(List.of(Chronology.sightingOf(List.of("relative-1", "subject")))),
+        read("{'events': [{'subject-seen': true, 'whoSeen': 'subject, relative-1'}]}")
+            .get("events"));
+    assertThrows(
+        InvalidRequestException.class,
+        () -> read("{'events': [{'subject-seen': false, 'whoSeen': 'subject'}]}"));
   }
 }

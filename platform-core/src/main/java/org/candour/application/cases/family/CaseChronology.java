@@ -1,27 +1,23 @@
 package org.candour.application.cases.family;
 
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Journal;
@@ -30,42 +26,38 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * The agencies' chronologies in a case, merged in date order, as far as one user may see them.
  *
- * @param subject the subject's first name, or a description
  * @param askedFor whether any review in the case asks for chronologies
  * @param complete whether the user can see every chronology that has been sent
- * @param incident the date of the incident, if the case records one
  */
 public record CaseChronology(
-    String subject,
+    List<SubjectChronology> subjects,
+    SeenSubjects seen,
     boolean askedFor,
     boolean complete,
-    Optional<LocalDate> incident,
     List<ChronologyEvent> events) {
-  /** A shorter time without a sighting is not pointed out. */
-  private static final int MIN_GAP_DAYS = 28;
-
-  private static final int MAX_WEEKS = 26;
-
-  /**
-   * The time before the incident in which no agency recorded seeing the subject.
-   *
-   * @param unstated the number of events in it that do not say whether the subject was seen
-   */
-  public record Gap(LocalDate from, LocalDate to, long unstated) {
-    /** Returns the length, rounded down, such as "11 weeks". */
-    public String length() {
-      long weeks = ChronoUnit.WEEKS.between(from, to);
-      return weeks <= MAX_WEEKS
-          ? weeks + " weeks"
-          : ChronoUnit.MONTHS.between(from, to) + " months";
-    }
-  }
-
   public CaseChronology {
     events =
         events.stream()
             .sorted(Comparator.comparing(ChronologyEvent::cells, Chronology.IN_ORDER))
             .toList();
+  }
+
+  /** Works out each subject's gap, provided that the user sees every chronology. */
+  public static CaseChronology of(
+      List<SubjectView> subjects,
+      SeenSubjects seen,
+      boolean askedFor,
+      boolean complete,
+      List<ChronologyEvent> events) {
+    return new CaseChronology(
+        subjects.stream()
+            .map(subject -> SubjectChronology.of(subject, seen))
+            .map(subject -> complete ? subject.withGapIn(events, seen) : subject)
+            .toList(),
+        seen,
+        askedFor,
+        complete,
+        events);
   }
 
   /** Merges the current returns of all the case's reviews. */
@@ -90,16 +82,13 @@ public record CaseChronology(
             .forEach(earlier::add);
       }
     }
-    Facts facts = view.assessment().facts();
-    return new CaseChronology(
-        facts.hasSeveralSubjects()
-            ? "a subject"
-            : view.family().subject().firstName().orElse("the subject"),
+    return of(
+        SubjectView.all(view),
+        view.seenSubjects(),
         view.assessment().all().stream()
             .flatMap(review -> review.type().questions())
             .anyMatch(CaseChronology::isChronology),
         complete,
-        facts.dayOf(Meaning.INCIDENT_DATE).or(() -> facts.dayOf(Meaning.SUBJECT_DEATH)),
         byAgency.values().stream().flatMap(List::stream).toList());
   }
 
@@ -141,53 +130,38 @@ public record CaseChronology(
                 ChronologyEvent::agency, LinkedHashMap::new, Collectors.toList()));
   }
 
-  /**
-   * Returns the gap from the last sighting, or else from the first event, to the incident. There is
-   * none unless the user sees every chronology and at least one says whether the subject was seen.
-   */
-  public Optional<Gap> gap() {
-    if (!complete
-        || incident.isEmpty()
-        || events.stream().allMatch(event -> event.seen().isEmpty())) {
-      return Optional.empty();
-    }
-    LocalDate end = incident.get();
-    List<ChronologyEvent> sightings =
-        events.stream().filter(event -> event.seen().orElse(false)).toList();
-    if (sightings.stream().anyMatch(event -> event.day().isEmpty())) {
-      return Optional.empty();
-    }
-    return daysBefore(end, sightings)
-        .map(PartialDate::last)
-        .max(Comparator.naturalOrder())
-        .or(() -> daysBefore(end, events).map(PartialDate::last).min(Comparator.naturalOrder()))
-        .filter(start -> ChronoUnit.DAYS.between(start, end) >= MIN_GAP_DAYS)
-        .map(start -> new Gap(start, end, unstatedBetween(start, end)));
+  /** States each subject's gap, the longest first. */
+  private List<String> findings() {
+    return subjects.stream()
+        .sorted(
+            Comparator.comparingLong(
+                    (SubjectChronology subject) ->
+                        subject
+                            .gap()
+                            .map(gap -> ChronoUnit.DAYS.between(gap.from(), gap.to()))
+                            .orElse(0L))
+                .reversed()
+                .thenComparing(SubjectChronology::name))
+        .flatMap(subject -> subject.finding().stream())
+        .toList();
   }
 
-  private static Stream<PartialDate> daysBefore(LocalDate end, List<ChronologyEvent> events) {
-    return events.stream()
-        .flatMap(event -> event.day().stream())
-        .filter(day -> day.first().isBefore(end));
-  }
-
-  private long unstatedBetween(LocalDate start, LocalDate end) {
-    return daysBefore(end, events.stream().filter(event -> event.seen().isEmpty()).toList())
-        .filter(day -> day.last().isAfter(start))
-        .count();
-  }
-
-  /** Returns the finding, or the totals if there is none. */
+  /** Returns the only finding, or how many there are, or the totals if there is none. */
   public String headline() {
-    return gap()
-        .map(
-            gap ->
-                "No agency recorded seeing "
-                    + subject
-                    + " in the "
-                    + gap.length()
-                    + " before the incident")
-        .orElseGet(this::totals);
+    List<String> findings = findings();
+    return switch (findings.size()) {
+      case 0 -> totals();
+      case 1 -> findings.get(0);
+      default -> findings.size() + " subjects have a gap in their recorded sightings";
+    };
+  }
+
+  /** Returns as sentences the findings that the headline only counts. */
+  public List<String> details() {
+    List<String> findings = findings();
+    return findings.size() > 1
+        ? findings.stream().map(finding -> finding + ".").toList()
+        : List.of();
   }
 
   /** Returns text such as "24 events from 5 agencies". */

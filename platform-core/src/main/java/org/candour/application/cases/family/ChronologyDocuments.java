@@ -27,6 +27,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
   public GeneratedPaper paper() {
     List<Passage> passages =
         new ArrayList<>(List.of(new Passage.Words(chronology.headline() + ".")));
+    chronology.details().forEach(finding -> passages.add(new Passage.Words(finding)));
     if (!chronology.complete()) {
       passages.add(new Passage.Words(PARTIAL));
     }
@@ -50,7 +51,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
                             lines(event.agencyName(), event.text(Chronology.SOURCE)),
                             event.text(Chronology.EVENT),
                             response(event),
-                            event.seenText()))
+                            event.seenText(chronology.seen())))
                 .toList()));
     return new GeneratedPaper(title(), MARKING, passages);
   }
@@ -83,7 +84,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
           event.text(Chronology.SOURCE),
           event.text(Chronology.EVENT),
           response(event),
-          event.seenText(),
+          event.seenText(chronology.seen()),
           event.isKey() ? "Yes" : "");
     }
   }

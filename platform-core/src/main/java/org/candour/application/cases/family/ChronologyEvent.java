@@ -13,6 +13,7 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SeenSubjects;
 
 /**
  * One event in an agency's chronology.
@@ -42,15 +43,18 @@ public record ChronologyEvent(
     return Optional.ofNullable(cells.get(column)).map(Value::displayText).orElse("");
   }
 
-  /** Returns whether the subject was seen, or empty if the agency did not say. */
+  /** Returns whether any subject was seen, or empty if the agency did not say. */
   public Optional<Boolean> seen() {
     return cells.get(Chronology.SEEN) instanceof Value.YesNo answer
         ? Optional.of(answer.yes())
         : Optional.empty();
   }
 
-  public String seenText() {
-    return seen().map(yes -> yes ? "Yes" : "No").orElse("Not stated");
+  public String seenText(SeenSubjects subjects) {
+    return seen()
+        .map(stated -> subjects.worded(cells).get(Chronology.SEEN))
+        .map(Value::displayText)
+        .orElse("Not stated");
   }
 
   public boolean isKey() {

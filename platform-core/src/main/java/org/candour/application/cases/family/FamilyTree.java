@@ -2,20 +2,20 @@ package org.candour.application.cases.family;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.Kinship;
 import org.candour.engine.family.Relationship;
 
 /**
- * The part of a family that can be drawn: everyone connected to the subject, each in one
- * generation. A tie that contradicts the generations already found is set aside, so that any loop
- * of relationships still gives a tree.
+ * One family in a genogram: everyone connected to a subject, each in one generation. A tie that
+ * contradicts the generations already found is set aside, so that any loop of relationships still
+ * gives a tree.
  */
 final class FamilyTree {
   /**
@@ -39,10 +39,9 @@ final class FamilyTree {
   private final List<Couple> couples = new ArrayList<>();
   private final List<SiblingGroup> groups = new ArrayList<>();
 
-  FamilyTree(Kinship kinship) {
-    findGenerations(kinship.ties());
-    List<Kinship.Tie> connected =
-        kinship.ties().stream().filter(tie -> includes(tie.from())).toList();
+  FamilyTree(String subject, List<Kinship.Tie> all) {
+    findGenerations(subject, all);
+    List<Kinship.Tie> connected = all.stream().filter(tie -> includes(tie.from())).toList();
     ties = connected.stream().filter(this::fits).toList();
     connected.stream().filter(tie -> !fits(tie)).forEach(setAside::add);
     for (Kinship.Tie tie : ties) {
@@ -53,9 +52,9 @@ final class FamilyTree {
     findSiblingGroups();
   }
 
-  private void findGenerations(List<Kinship.Tie> all) {
-    generations.put(Family.SUBJECT, 0);
-    Deque<String> waiting = new ArrayDeque<>(List.of(Family.SUBJECT));
+  private void findGenerations(String subject, List<Kinship.Tie> all) {
+    generations.put(subject, 0);
+    Deque<String> waiting = new ArrayDeque<>(List.of(subject));
     while (!waiting.isEmpty()) {
       String member = waiting.remove();
       for (Kinship.Tie tie : all) {
@@ -105,7 +104,9 @@ final class FamilyTree {
       // A third parent, such as an adoptive one, gets a line of their own.
       for (int first = 0; first < parents.size(); first += 2) {
         List<String> pair =
-            parents.subList(first, Math.min(first + 2, parents.size())).stream().sorted().toList();
+            parents.subList(first, Math.min(first + 2, parents.size())).stream()
+                .sorted(Comparator.comparing(members()::indexOf))
+                .toList();
         byParents.computeIfAbsent(pair, key -> new ArrayList<>()).add(member);
       }
     }

@@ -18,7 +18,6 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.PartialDate;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Sex;
 
@@ -30,13 +29,13 @@ import org.candour.engine.family.Sex;
 final class GenogramLayout {
   private static final int PASSES = 4;
 
-  private final Family family;
+  private final GenogramPeople people;
   private final FamilyTree tree;
   private final NavigableMap<Integer, List<List<String>>> rows = new TreeMap<>();
   private final Map<String, Double> columns = new HashMap<>();
 
-  GenogramLayout(Family family, FamilyTree tree) {
-    this.family = family;
+  GenogramLayout(GenogramPeople people, FamilyTree tree) {
+    this.people = people;
     this.tree = tree;
     for (String member :
         tree.members().stream().sorted(Comparator.comparing(this::birth)).toList()) {
@@ -56,7 +55,7 @@ final class GenogramLayout {
   }
 
   private LocalDate birth(String member) {
-    return family
+    return people
         .member(member)
         .flatMap(FamilyMember::born)
         .flatMap(Value::knownDay)
@@ -73,7 +72,7 @@ final class GenogramLayout {
                 .thenComparing(each -> !isParentOfSubject(each))
                 .thenComparing(
                     each ->
-                        !family
+                        !people
                             .member(each)
                             .flatMap(FamilyMember::sex)
                             .equals(Optional.of(Sex.MALE))));
@@ -83,7 +82,9 @@ final class GenogramLayout {
   private boolean isParentOfSubject(String member) {
     return tree.siblingGroups().stream()
         .anyMatch(
-            group -> group.parents().contains(member) && group.children().contains(Family.SUBJECT));
+            group ->
+                group.parents().contains(member)
+                    && group.children().stream().anyMatch(people::isReviewed));
   }
 
   private List<String> chainFrom(String member, List<String> chain) {

@@ -20,15 +20,14 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.GenogramSymbols.Symbol;
 import org.candour.document.drawing.Drawing;
 import org.candour.domain.criteria.Value;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relationship;
 import org.candour.engine.family.Sex;
 
-/** Draws a family tree: the household's shading, then the lines, then the people and the key. */
+/** Draws a family tree: the household's shading, then the lines, then the people. */
 final class GenogramPainter {
   private static final int COLUMN_WIDTH = 148;
-  private static final int MIN_WIDTH = 560;
+
   private static final int SYMBOL_SIZE = 22;
   private static final int LINE_HEIGHT = 16;
   private static final int LINE_LENGTH = 17;
@@ -40,7 +39,7 @@ final class GenogramPainter {
   /** The distance between horizontal lines that would otherwise overlap. */
   private static final int LANE = 11;
 
-  private final Family family;
+  private final GenogramPeople people;
   private final FamilyTree tree;
   private final GenogramLayout layout;
   private final LocalDate today;
@@ -49,16 +48,15 @@ final class GenogramPainter {
   private final Map<FamilyTree.SiblingGroup, Integer> lanes = new HashMap<>();
   private final int[] rowTops;
   private final int[] rowBottoms;
-  private final int width;
 
   private record Caption(String text, boolean isName) {}
 
-  GenogramPainter(Family family, FamilyTree tree, LocalDate today) {
-    this.family = family;
+  GenogramPainter(GenogramPeople people, FamilyTree tree, LocalDate today) {
+    this.people = people;
     this.tree = tree;
     this.today = today;
-    layout = new GenogramLayout(family, tree);
-    width = Math.max(MIN_WIDTH, pixels(layout.columnCount()));
+    layout = new GenogramLayout(people, tree);
+
     rowTops = new int[layout.rowCount()];
     rowBottoms = new int[layout.rowCount()];
     for (int row = 0; row < rowTops.length; row++) {
@@ -68,18 +66,15 @@ final class GenogramPainter {
     }
   }
 
-  Drawing paint(String description) {
-    List<FamilyMember> members =
-        family.members().stream().filter(member -> tree.includes(member.id())).toList();
-    if (members.stream().filter(FamilyMember::inHousehold).count() > 1) {
-      members.stream().filter(FamilyMember::inHousehold).forEach(this::shade);
-    }
+  /** Draws the tree without a key, and adds the symbols that it uses to {@code key}. */
+  Drawing paint(String description, Set<Symbol> key) {
+    people.household(tree).forEach(this::shade);
     tree.couples().forEach(this::join);
     tree.siblingGroups().forEach(this::join);
-    members.forEach(this::draw);
-    int height =
-        GenogramSymbols.drawKey(used, rowBottoms[rowBottoms.length - 1] + 8, width, shapes);
-    return new Drawing(width, height, description, shapes);
+    people.in(tree).forEach(this::draw);
+    key.addAll(used);
+    return new Drawing(
+        pixels(layout.columnCount()), rowBottoms[rowBottoms.length - 1], description, shapes);
   }
 
   /** Gives the bar over each group of siblings a height at which it meets no other. */
@@ -188,7 +183,7 @@ final class GenogramPainter {
   }
 
   private int belowCaptions(String member) {
-    int lines = family.member(member).map(found -> captions(found).size()).orElse(0);
+    int lines = people.member(member).map(found -> captions(found).size()).orElse(0);
     return y(member) + SYMBOL_SIZE + LINE_HEIGHT * lines + 10;
   }
 
@@ -196,10 +191,10 @@ final class GenogramPainter {
     int x = x(member.id());
     int y = y(member.id());
     Symbol symbol = symbolOf(member);
-    String fill = family.isAnySubject(member) ? NAVY : WHITE;
-    String ink = family.isAnySubject(member) ? WHITE : INK;
+    String fill = people.isReviewed(member.id()) ? NAVY : WHITE;
+    String ink = people.isReviewed(member.id()) ? WHITE : INK;
     used.add(symbol);
-    if (family.isAnySubject(member)) {
+    if (people.isReviewed(member.id())) {
       shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE + 4, WHITE, NAVY));
       shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE - 1, NAVY, Drawing.NONE));
     } else {
@@ -247,14 +242,11 @@ final class GenogramPainter {
 
   private List<Caption> captions(FamilyMember member) {
     List<Caption> captions = new ArrayList<>();
-    wrap(member.displayName()).forEach(text -> captions.add(new Caption(text, true)));
+    wrap(people.name(member)).forEach(text -> captions.add(new Caption(text, true)));
     String description =
         member.isUnborn() && member.born().isPresent()
             ? "Due " + member.born().get().displayText()
-            : family.relationshipOf(member);
-    if (!member.isSubject() && family.isAnySubject(member)) {
-      description += ", also a subject";
-    }
+            : people.role(member, tree);
     wrap(description).forEach(text -> captions.add(new Caption(text, false)));
     member
         .diedOn()
@@ -285,16 +277,15 @@ final class GenogramPainter {
   }
 
   private Stream<FamilyMember> inRow(int row) {
-    return family.members().stream()
-        .filter(member -> tree.includes(member.id()) && layout.row(member.id()) == row);
+    return people.in(tree).stream().filter(member -> layout.row(member.id()) == row);
   }
 
   private int x(String member) {
     return x(layout.column(member));
   }
 
-  private int x(double column) {
-    return (width - pixels(layout.columnCount())) / 2 + pixels(column + 0.5);
+  private static int x(double column) {
+    return pixels(column + 0.5);
   }
 
   private int y(String member) {

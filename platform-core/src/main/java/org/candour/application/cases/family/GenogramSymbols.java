@@ -92,8 +92,7 @@ final class GenogramSymbols {
     return new Drawing.Line(points(coordinates), INK, dashed);
   }
 
-  private static Drawing.Shape box(
-      int left, int top, int right, int bottom, String fill, String stroke) {
+  static Drawing.Shape box(int left, int top, int right, int bottom, String fill, String stroke) {
     return new Drawing.Polygon(
         points(left, top, right, top, right, bottom, left, bottom), fill, stroke);
   }

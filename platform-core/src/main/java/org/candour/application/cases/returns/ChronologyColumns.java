@@ -42,7 +42,7 @@ final class ChronologyColumns {
               + " what was done, outcome, response, response or outcome, response outcome, notes",
           Chronology.SEEN,
           "seen, child seen, adult seen, person seen, subject seen, was the child seen,"
-              + " was the adult seen, was the person seen",
+              + " was the adult seen, was the person seen, who was seen",
           Chronology.KEY_EVENT,
           "key, key event");
 

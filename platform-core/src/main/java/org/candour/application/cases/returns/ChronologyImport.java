@@ -86,7 +86,8 @@ record ChronologyImport(ReturnService returns, TenantUser user, ReturnView view,
     return new ChronologyTarget(
         field,
         current.answers().get(field.id()) instanceof Value.Rows rows ? rows.rows() : List.of(),
-        LondonTime.dayOf(returns.queries().now()));
+        LondonTime.dayOf(returns.queries().now()),
+        current.inCase().seenSubjects());
   }
 
   private ImportService imports() {

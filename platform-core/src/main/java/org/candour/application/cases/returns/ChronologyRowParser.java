@@ -28,6 +28,7 @@ import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
+import org.candour.engine.family.SeenSubjects;
 
 /** Parses the rows of one file into chronology entries. */
 final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
@@ -51,6 +52,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
 
   private final Field chronology;
   private final CellDateParser dates;
+  private final SeenSubjects subjects;
   private final int kept;
   private final Map<Map<String, Value>, Integer> unmatchedExisting = new HashMap<>();
   private final Set<Map<String, Value>> seen = new HashSet<>();
@@ -58,7 +60,12 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
   private boolean chosenOrderSeen;
 
   /** Creates a parser that leaves out the entries already in the chronology. */
-  ChronologyRowParser(Field chronology, List<Map<String, Value>> existing, CellDateParser dates) {
+  ChronologyRowParser(
+      Field chronology,
+      List<Map<String, Value>> existing,
+      CellDateParser dates,
+      SeenSubjects subjects) {
+    this.subjects = subjects;
     this.chronology = chronology;
     this.dates = dates;
     this.kept = existing.size();
@@ -94,6 +101,11 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
           row.reject(
               field.id(), quote(field.label()) + " is empty. Fill it in, or write “not known”.");
         }
+      } else if (field.id().equals(Chronology.SEEN)) {
+        subjects
+            .read(row.line(field.id()))
+            .or(() -> value(row, field).map(value -> Map.of(field.id(), value)))
+            .ifPresent(entry::putAll);
       } else if (!field.id().equals(Chronology.DAY)) {
         value(row, field).ifPresent(value -> entry.put(field.id(), value));
       }
@@ -176,7 +188,9 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     }
     row.reject(
         field.id(),
-        "Enter yes, no or not known for " + quote(field.label()) + ", or leave it blank.");
+        field.id().equals(Chronology.SEEN) && subjects.several()
+            ? subjects.question(text)
+            : "Enter yes, no or not known for " + quote(field.label()) + ", or leave it blank.");
     return Optional.empty();
   }
 

@@ -17,9 +17,11 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
+import org.candour.engine.family.SeenSubjects;
 
 /** A return's chronology as the target of an import. */
-public record ChronologyTarget(Field field, List<Map<String, Value>> existing, LocalDate today)
+public record ChronologyTarget(
+    Field field, List<Map<String, Value>> existing, LocalDate today, SeenSubjects subjects)
     implements ImportTarget<ChronologyTarget.Entry> {
   private static final String REPLACE = "replace";
   private static final String MONTH_FIRST = "month-first";
@@ -48,7 +50,7 @@ public record ChronologyTarget(Field field, List<Map<String, Value>> existing, L
   @Override
   public RowParser<Entry> parser(Set<String> options) {
     return new ChronologyRowParser(
-        field, kept(options), new CellDateParser(today, options.contains(MONTH_FIRST)));
+        field, kept(options), new CellDateParser(today, options.contains(MONTH_FIRST)), subjects);
   }
 
   private List<Map<String, Value>> kept(Set<String> options) {
@@ -62,13 +64,10 @@ public record ChronologyTarget(Field field, List<Map<String, Value>> existing, L
 
   @Override
   public List<String> describe(Entry entry) {
+    Map<String, Value> shown = subjects.worded(entry.values());
     return field.parts().stream()
         .map(GroupSubfield::field)
-        .map(
-            part ->
-                Optional.ofNullable(entry.values().get(part.id()))
-                    .map(part::displayText)
-                    .orElse(""))
+        .map(part -> Optional.ofNullable(shown.get(part.id())).map(part::displayText).orElse(""))
         .toList();
   }
 

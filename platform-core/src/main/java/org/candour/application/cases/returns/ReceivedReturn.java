@@ -27,6 +27,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -49,7 +50,8 @@ public record ReceivedReturn(
    *
    * @param value empty if it was not answered, or is restricted and the user may not read it
    */
-  public record Answer(Field field, Optional<Value> value, boolean restricted) {
+  public record Answer(
+      Field field, Optional<Value> value, boolean restricted, SeenSubjects subjects) {
     public String label() {
       return field.label() + (restricted ? RestrictedContent.LABEL : "");
     }
@@ -76,6 +78,7 @@ public record ReceivedReturn(
           label(),
           columns.stream().map(Field::label).toList(),
           events().stream()
+              .map(subjects::worded)
               .map(
                   event ->
                       columns.stream()
@@ -128,13 +131,15 @@ public record ReceivedReturn(
         .forEach(question -> fields.putIfAbsent(question.field().id(), question.field()));
     // The reason for a departure, and questions that a later version of the policy dropped
     view.formatter().fields(entry.entry()).forEach(field -> fields.putIfAbsent(field.id(), field));
+    SeenSubjects subjects = view.seenSubjects();
     return fields.values().stream()
         .map(
             field ->
                 new Answer(
                     field,
                     Optional.ofNullable(entry.event().answers().get(field.id())),
-                    restricted.covers(entry.sequence(), field.id())))
+                    restricted.covers(entry.sequence(), field.id()),
+                    subjects))
         .filter(
             answer ->
                 answer.value().isPresent()

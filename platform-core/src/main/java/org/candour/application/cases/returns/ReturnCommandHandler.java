@@ -23,6 +23,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
@@ -78,6 +79,8 @@ record ReturnCommandHandler(
         status.step().questions().stream()
             .map(PathwayQuestion::field)
             .collect(Collectors.toMap(Field::id, field -> field, (a, b) -> a));
+    SeenSubjects.validate(saveReturn.answers(), opened.journal().entries())
+        .forEach(reason -> fail(refused(reason)));
     Map<String, Integer> stored = versions();
     saveReturn
         .answers()

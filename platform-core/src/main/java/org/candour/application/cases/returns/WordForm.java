@@ -18,6 +18,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.TextInput;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Journal;
 
@@ -28,13 +29,15 @@ import org.candour.engine.validation.Journal;
  * @param guidance the paragraphs above the questions
  * @param responses the types of return that can be chosen
  * @param entryTitles by question, what each entry of a repeating answer is about
+ * @param subjects for reading who was seen; the form does not print them
  */
 public record WordForm(
     String reference,
     List<String> guidance,
     List<Option> responses,
     List<PathwayQuestion> questions,
-    Map<String, List<String>> entryTitles) {
+    Map<String, List<String>> entryTitles,
+    SeenSubjects subjects) {
   static final String TITLE = "Return form for ";
   static final String MARKING = "OFFICIAL-SENSITIVE";
   static final Field AGENCY = box("@agency", "Your agency", FieldKind.TEXT);
@@ -68,7 +71,8 @@ public record WordForm(
                 Collectors.toMap(
                     question -> question.field().id(),
                     view::entryTitles,
-                    (first, second) -> first)));
+                    (first, second) -> first)),
+        view.inCase().seenSubjects());
   }
 
   /**
@@ -219,7 +223,7 @@ public record WordForm(
             .collect(Collectors.joining("” or “", "Only for “", "”."));
   }
 
-  private static List<String> columnHeadings(Field table) {
+  private List<String> columnHeadings(Field table) {
     return table.parts().stream()
         .map(GroupSubfield::field)
         .map(
@@ -228,6 +232,11 @@ public record WordForm(
                   table.kind() == FieldKind.CHRONOLOGY && column.id().equals(Chronology.EVENT)
                       ? "One event in each row. Say who was involved, and what they saw, heard or were told."
                       : WrittenAnswer.instruction(column);
+              if (subjects.several()
+                  && Chronology.asksWhoSeen(table)
+                  && column.id().equals(Chronology.SEEN)) {
+                hint = "Write who was seen, or No.";
+              }
               return column.label() + (hint.isEmpty() ? "" : "\n(" + hint + ")");
             })
         .toList();

@@ -62,7 +62,10 @@ final class WordFormMatcher {
     readParagraphs(text);
     Optional<WrittenChronology> chronology =
         form.chronology()
-            .map(field -> new WrittenChronology(field, List.copyOf(chronologies), today));
+            .map(
+                field ->
+                    new WrittenChronology(
+                        field, List.copyOf(chronologies), today, form.subjects()));
     chronology.ifPresent(found -> unplaced.addAll(found.unplaced()));
     Stream.concat(
             form.fields().stream().filter(field -> !written.containsKey(field)),

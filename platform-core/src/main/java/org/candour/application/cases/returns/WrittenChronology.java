@@ -22,12 +22,14 @@ import org.candour.document.table.Sheet;
 import org.candour.document.table.TableFile;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.engine.family.SeenSubjects;
 
 /**
  * The chronology tables of a Word form, which go through the chronology import with the user's
  * corrections.
  */
-public record WrittenChronology(Field field, List<Sheet> tables, LocalDate today) {
+public record WrittenChronology(
+    Field field, List<Sheet> tables, LocalDate today, SeenSubjects subjects) {
   private static final Pattern COLUMN = Pattern.compile("Column ([A-Z]+): ");
 
   /**
@@ -70,7 +72,9 @@ public record WrittenChronology(Field field, List<Sheet> tables, LocalDate today
 
   /** Whether a table has the headings of a chronology. */
   static boolean isOne(Field field, Sheet table, LocalDate today) {
-    return new WrittenChronology(field, List.of(), today).layout(table).included();
+    return new WrittenChronology(field, List.of(), today, SeenSubjects.NONE)
+        .layout(table)
+        .included();
   }
 
   public List<Event> events() {
@@ -215,6 +219,6 @@ public record WrittenChronology(Field field, List<Sheet> tables, LocalDate today
   }
 
   private ChronologyTarget target() {
-    return new ChronologyTarget(field, List.of(), today);
+    return new ChronologyTarget(field, List.of(), today, subjects);
   }
 }

@@ -63,14 +63,21 @@ record MergedChronology(PackReviewSnapshot of) {
 
   private Optional<PackedPart> merged(PaperStatus paper) {
     Set<Long> from =
-        Engine.paperSources(of.view().history(), of.review(), paper.paper(), of.made()).stream()
+        Engine.paperSources(
+                of.view().history(),
+                of.review(),
+                paper.paper(),
+                of.made(),
+                of.view().seenSubjects())
+            .stream()
             .map(PaperSource::sequence)
             .collect(Collectors.toCollection(TreeSet::new));
     List<JournalEntry> activeEntries =
         of.view().history().stream()
             .filter(entry -> !of.takenBack().contains(entry.sequence()))
             .toList();
-    return Engine.mergedRows(activeEntries, of.review(), paper.paper(), of.made())
+    return Engine.mergedRows(
+            activeEntries, of.review(), paper.paper(), of.made(), of.view().seenSubjects())
         .filter(merged -> !merged.lines().isEmpty())
         .map(merged -> part(paper.paper().id(), paper.paper().name(), from, lines(merged)));
   }
@@ -139,6 +146,7 @@ record MergedChronology(PackReviewSnapshot of) {
     return Optional.ofNullable(done.answers().get(field.id())).map(Value::open).stream()
         .filter(Value.Rows.class::isInstance)
         .flatMap(rows -> ((Value.Rows) rows).rows().stream())
+        .map(of.view().seenSubjects()::worded)
         .map(entry -> new AgencyEntry(agency, entry))
         .toList();
   }

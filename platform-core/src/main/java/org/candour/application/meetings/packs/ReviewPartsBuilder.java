@@ -106,7 +106,11 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   private Stream<PackedPart> answered(String step, Rule rule) {
     List<String> agencies = List.copyOf(snapshot.view().framework().knownAgencies());
     return Engine.paperSources(
-            snapshot.view().history(), snapshot.review(), drawnFrom(step, rule), snapshot.made())
+            snapshot.view().history(),
+            snapshot.review(),
+            drawnFrom(step, rule),
+            snapshot.made(),
+            snapshot.view().seenSubjects())
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->

@@ -105,8 +105,8 @@ public record ExportSummary(
     }
   }
 
-  private static void chronology(Field field, @Nullable Value value, List<String> lines) {
-    if (value != null && value.open() instanceof Value.Rows rows) {
+  private void chronology(Field field, @Nullable Value value, List<String> lines) {
+    if (value != null && view.seenSubjects().worded(field, value) instanceof Value.Rows rows) {
       rows.rows().forEach(row -> lines.add("      " + field.displayText(row)));
     }
   }

@@ -29,6 +29,7 @@ import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AttachedFile;
@@ -87,7 +88,8 @@ record RecordLoader(RequestContext request) {
         if (entry.event().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
           List<Topic> ofAnswer =
               Stream.concat(ofEntry.stream(), topics.ofAnswer(entry, field).stream()).toList();
-          RecordLine line = RecordLine.of(field, value, ofAnswer);
+          Value worded = Chronology.asksWhoSeen(field) ? view.seenSubjects().worded(field, value) : value;
+RecordLine line = RecordLine.of(field, worded, ofAnswer);
           Optional<Value> open = topics.unrestricted(entry, field);
           if (!open.equals(Optional.of(value))) {
             line =

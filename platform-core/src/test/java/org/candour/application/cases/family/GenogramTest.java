@@ -28,7 +28,11 @@ class GenogramTest {
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 22);
 
   private static GenogramLayout layout(Family family) {
-    return new GenogramLayout(family, new FamilyTree(new Kinship(family)));
+    return new GenogramLayout(new GenogramPeople(family), tree(family));
+  }
+
+  private static FamilyTree tree(Family family) {
+    return new GenogramPeople(family).trees(new Kinship(family)).get(0);
   }
 
   private static List<String> omitted(Family family) {
@@ -67,7 +71,7 @@ class GenogramTest {
             "name=Placed;relationship=sister");
 
     assertThat(omitted(family))
-        .containsExactly("relative-1", "relative-2", "relative-3", "relative-4", "relative-5");
+        .containsExactly("relative-1", "relative-2", "relative-5", "relative-3", "relative-4");
   }
 
   @Test
@@ -99,7 +103,7 @@ class GenogramTest {
       String svg = Genogram.of(family, TODAY).drawing().toSvg();
       List<String> omitted = omitted(family);
       GenogramLayout layout = layout(family);
-      List<String> drawn = new FamilyTree(new Kinship(family)).members();
+      List<String> drawn = tree(family).members();
 
       mostDrawn = Math.max(mostDrawn, drawn.size());
       assertThat(family.relatives())

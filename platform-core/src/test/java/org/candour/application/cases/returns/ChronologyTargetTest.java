@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.candour.application.cases.returns.ChronologyTarget.Entry;
 import org.candour.application.common.imports.ImportChoices;
@@ -26,6 +28,8 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SeenSubjects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,7 @@ class ChronologyTargetTest {
   private static ChronologyTarget target(Map<String, String> columns) {
     Field field =
         Chronology.field("chronology", "What?", Optional.empty(), Optional.empty(), columns);
-    return new ChronologyTarget(field, List.of(), TODAY);
+    return new ChronologyTarget(field, List.of(), TODAY, SeenSubjects.NONE);
   }
 
   private static ImportPreview<Entry> preview(
@@ -222,7 +226,10 @@ class ChronologyTargetTest {
     String csv = "Date,Event\n1/1/26,Rang\n1/1/26,Rang\n";
     ChronologyTarget filled =
         new ChronologyTarget(
-            EMPTY.field(), EMPTY.with(preview(csv).parsedRows(), Set.of()).rows(), TODAY);
+            EMPTY.field(),
+            EMPTY.with(preview(csv).parsedRows(), Set.of()).rows(),
+            TODAY,
+            SeenSubjects.NONE);
 
     assertThat(filled.existing()).hasSize(2);
     assertThat(preview(csv.getBytes(UTF_8), filled, ImportChoices.NONE).taken()).isEmpty();
@@ -309,5 +316,51 @@ class ChronologyTargetTest {
     assertThat(preview.sheets().get(0).columns())
         .extracting(ColumnMatch::target)
         .containsExactly("day", "event", "");
+  }
+
+  @Test
+  void reads_who_was_seen_and_asks_about_an_ambiguous_name() throws UnreadableTableException {
+    SeenSubjects subjects =
+        SeenSubjects.of(
+            List.of(
+                new FamilyMember("a", Map.of("name", new Value.Text("Mila Novak"))),
+                new FamilyMember("b", Map.of("name", new Value.Text("John Reed"))),
+                new FamilyMember("c", Map.of("name", new Value.Text("John Cole")))),
+            true);
+    String csv =
+        Stream.of(
+                "Mila only",
+                "Yes - john reed & MILA",
+                "all",
+                "yes",
+                "Yes (not known who)",
+                "no",
+                "John",
+                "Mila not seen",
+                "Mila?",
+                "both")
+            .map(seen -> "5 March 2026,Visit," + seen)
+            .collect(
+                Collectors.joining(
+                    "\n", "Date,Event,\"Seen\n(Write who was seen, or No.)\"\n", ""));
+
+    ImportPreview<Entry> preview =
+        preview(
+            csv.getBytes(UTF_8),
+            new ChronologyTarget(
+                target(Map.of(Chronology.SEEN, "Seen")).field(), List.of(), TODAY, subjects),
+            ImportChoices.NONE);
+
+    assertThat(preview.taken())
+        .extracting(row -> row.cells().get(2))
+        .containsExactly(
+            "Mila only",
+            "Mila and John Reed only",
+            "Mila, John Reed and John Cole",
+            "Yes (not known who)",
+            "Yes (not known who)",
+            "No");
+    assertThat(preview.parsedRows().toString()).doesNotContain("Mila", "John");
+    assertThat(messages(preview.leftOut()).get(1)).contains("“John Reed” or “John Cole”");
   }
 }

@@ -25,6 +25,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.engine.family.SeenSubjects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,8 @@ class WordFormReaderTest {
                     new PathwayQuestion(
                         field, Optional.empty(), Set.of(), Optional.empty(), Set.of()))
             .toList(),
-        Map.of());
+        Map.of(),
+        SeenSubjects.NONE);
   }
 
   private static Outcome<FormReading> read(WordForm form, byte[] file, String type) {

@@ -171,7 +171,13 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   /** Returns the form for the selected field, prefilled with its current answer. */
   CorrectionForm prefilled() {
     FormData current =
-        FormPrefill.with(VALUE, field().stream().toList(), entry.corrected().answers());
+        field()
+            .flatMap(this::chronology)
+            .map(chronology -> chronology.prefill(VALUE))
+            .orElseGet(
+                () ->
+                    FormPrefill.with(
+                        VALUE, field().stream().toList(), entry.corrected().answers()));
     return new CorrectionForm(view, entry, current.with("field", selectedField()));
   }
 
@@ -198,7 +204,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   }
 
   private Question question(Field field, List<FieldError> errors) {
-    return Question.of(VALUE + field.id(), field, Optional.empty(), true, formData, errors)
+    Field asked = chronology(field).map(ChronologyCorrection::asked).orElse(field);
+    return Question.of(VALUE + field.id(), asked, Optional.empty(), true, formData, errors)
         .asRequired();
   }
 
@@ -224,7 +231,13 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   }
 
   private FormAnswers answers(Field field) {
-    return FormAnswers.read(VALUE, List.of(field), formData);
+    return chronology(field)
+        .map(chronology -> chronology.read(VALUE, formData))
+        .orElseGet(() -> FormAnswers.read(VALUE, List.of(field), formData));
+  }
+
+  private Optional<ChronologyCorrection> chronology(Field field) {
+    return ChronologyCorrection.of(field, answer(field), view.seenSubjects());
   }
 
   /** Checks that the new value is valid and then, if all else is, that it is a plausible change. */

@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.cases.family.SubjectChronology;
 import org.candour.application.common.request.ListRows;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
@@ -113,20 +115,29 @@ public record ChronologySection(
         ListRows.Page.of(
             selected.events(), Math.max(1, Math.min(filter.page(), lastPage)), PAGE_SIZE);
     return new ChronologySection(
-        chronology.subject().equals("the subject") ? "Subject" : chronology.subject(),
+        chronology.seen().several()
+            ? "Subject"
+            : family.subjects().stream()
+                .flatMap(subject -> subject.firstName().stream())
+                .findAny()
+                .orElse("Subject"),
         chronology.totals(),
         chronology.headline(),
         notes(chronology),
         caseUrl + "/chronology",
         SwimLaneChart.of(chronology, event -> numbers.getOrDefault(event, 0)).stream().toList(),
         !numbers.isEmpty(),
-        chronology.events().stream().anyMatch(event -> event.seen().isEmpty()),
+        chronology.events().stream()
+            .anyMatch(
+                event -> event.seen().isEmpty() || chronology.seen().isUnattributed(event.cells())),
         views,
         choices.values().stream().map(each -> link(each, selected, url)).toList(),
         selected.query().startsWith("show=person")
             ? "Events that mention " + selected.label() + " by first name"
             : selected.label(),
-        page.rows().stream().map(event -> row(event, numbers.getOrDefault(event, 0))).toList(),
+        page.rows().stream()
+            .map(event -> row(event, numbers.getOrDefault(event, 0), chronology.seen()))
+            .toList(),
         Pager.of(page, url + selected.query() + "&page="));
   }
 
@@ -157,7 +168,8 @@ public record ChronologySection(
                       new Selection(name, "show=person&member=" + member.id(), new ArrayList<>())));
     }
     for (ChronologyEvent event : chronology.events()) {
-      event.mentioned(family).stream()
+      Stream.concat(event.mentioned(family).stream(), Chronology.whoSeen(event.cells()).stream())
+          .distinct()
           .flatMap(id -> Stream.ofNullable(choices.get(id)))
           .forEach(choice -> choice.events().add(event));
     }
@@ -172,17 +184,19 @@ public record ChronologySection(
   }
 
   private static List<String> notes(CaseChronology chronology) {
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(chronology.details());
     if (!chronology.complete()) {
       notes.add("This includes only the chronologies that you can see.");
     }
-    long unstated = chronology.gap().map(CaseChronology.Gap::unstated).orElse(0L);
-    if (unstated > 0) {
-      notes.add(
-          Plural.count(unstated, "event in that time does", "events in that time do")
-              + " not say whether "
-              + chronology.subject()
-              + " was seen.");
+    for (SubjectChronology subject : chronology.subjects()) {
+      long unstated = subject.gap().map(SubjectChronology.Gap::unstated).orElse(0L);
+      if (unstated > 0) {
+        notes.add(
+            Plural.count(unstated, "event in that time does", "events in that time do")
+                + " not say whether "
+                + subject.name()
+                + " was seen.");
+      }
     }
     long undated = chronology.events().stream().filter(event -> event.day().isEmpty()).count();
     if (undated > 0) {
@@ -193,7 +207,7 @@ public record ChronologySection(
     return notes;
   }
 
-  private static Row row(ChronologyEvent event, int number) {
+  private static Row row(ChronologyEvent event, int number, SeenSubjects subjects) {
     return new Row(
         number,
         event
@@ -207,7 +221,7 @@ public record ChronologySection(
         event.text(Chronology.EVENT),
         event.text(Chronology.MEANING),
         event.comments(),
-        SwimLaneChart.seen(event),
-        event.seenText());
+        SwimLaneChart.seen(event, subjects),
+        event.seenText(subjects));
   }
 }

@@ -17,18 +17,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.cases.family.SubjectChronology;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.family.SeenSubjects;
 
 /**
- * A chart of the chronology with one lane for each agency. Horizontal positions are percentages, so
- * that text keeps its size at any width.
+ * A chart of the chronology with one lane for each agency, below one for each subject if there are
+ * several. Horizontal positions are percentages, so that text keeps its size at any width.
  *
  * @param axis the y at which the lanes end and the months are written
- * @param gap the time without a sighting, if there is one
- * @param incident the x of the incident; empty if it is not known
+ * @param gap each subject's time without a sighting
+ * @param milestones each subject's incident and death, where the date is known
  */
 public record SwimLaneChart(
-    int axis, List<Tick> ticks, List<Lane> lanes, List<Band> gap, String incident) {
+    int axis, List<Tick> ticks, List<Lane> lanes, List<Band> gap, List<Milestone> milestones) {
+  private static final int SUBJECT_HEIGHT = 56;
+  private static final int SUBJECT_LINE = 42;
   private static final double LEFT = 18;
   private static final double RIGHT = 93;
   private static final int TOP = 34;
@@ -46,9 +51,12 @@ public record SwimLaneChart(
   public record Tick(String x, String label) {}
 
   /** A shaded period. Its label ends at the incident, because the band may be narrower. */
-  public record Band(String x, String width, String label) {}
+  public record Band(String x, String width, String end, int top, int height, String label) {}
 
-  /** One agency's events. Its name may take two lines. */
+  /** A vertical line, with its label's baseline at {@code y}. */
+  public record Milestone(String x, int top, int bottom, int y, String label) {}
+
+  /** One agency's events, or one subject's sightings. Its name may take two lines. */
   public record Lane(List<String> name, int y, List<Marker> markers) {}
 
   /**
@@ -79,37 +87,83 @@ public record SwimLaneChart(
     if (days.isEmpty()) {
       return Optional.empty();
     }
-    chronology.incident().ifPresent(days::add);
+    for (SubjectChronology subject : chronology.subjects()) {
+      subject.incident().ifPresent(days::add);
+      subject.death().ifPresent(days::add);
+    }
     Scale scale = new Scale(Collections.min(days).withDayOfMonth(1), Collections.max(days));
     List<Lane> lanes = new ArrayList<>();
-    int top = TOP;
+    boolean several = chronology.seen().several();
+    int top = several ? SUBJECT_HEIGHT * chronology.subjects().size() : TOP;
     for (List<ChronologyEvent> events : chronology.byAgency().values()) {
-      Lane lane = lane(events, top + LANE_HEIGHT / 2, scale, numbers);
+      Lane lane = lane(events, top + LANE_HEIGHT / 2, scale, numbers, chronology.seen());
       lanes.add(lane);
       top +=
           LANE_HEIGHT
               + lane.markers().stream().mapToInt(Marker::y).max().orElse(lane.y())
               - lane.y();
     }
-    return Optional.of(
-        new SwimLaneChart(
-            top,
-            ticks(scale),
-            lanes,
-            chronology.gap().stream()
-                .map(
-                    gap ->
-                        new Band(
-                            percent(scale.x(gap.from())),
-                            percent(scale.x(gap.to()) - scale.x(gap.from())),
-                            "No recorded sighting for " + gap.length()))
-                .toList(),
-            chronology.incident().map(day -> percent(scale.x(day))).orElse("")));
+    List<Band> gaps = new ArrayList<>();
+    List<Milestone> milestones = new ArrayList<>();
+    int height = several ? SUBJECT_HEIGHT - 4 : top;
+    for (int index = 0; index < chronology.subjects().size(); index++) {
+      SubjectChronology subject = chronology.subjects().get(index);
+      int y = SUBJECT_HEIGHT * index;
+      if (several) {
+        lanes.add(index, sightings(chronology, subject, y + SUBJECT_LINE, scale));
+      }
+      subject.gap().ifPresent(gap -> gaps.add(band(gap, y, height, scale)));
+      subject
+          .incident()
+          .ifPresent(
+              day ->
+                  milestones.add(
+                      new Milestone(percent(scale.x(day)), y, y + height, y + 15, "Incident")));
+      // A death is marked lower down, so that it does not cross the label of a recent incident.
+      subject
+          .death()
+          .ifPresent(
+              day ->
+                  milestones.add(
+                      new Milestone(percent(scale.x(day)), y + 19, y + height, y + 32, "Died")));
+    }
+    return Optional.of(new SwimLaneChart(top, ticks(scale), lanes, gaps, milestones));
+  }
+
+  private static Band band(SubjectChronology.Gap gap, int top, int height, Scale scale) {
+    return new Band(
+        percent(scale.x(gap.from())),
+        percent(scale.x(gap.to()) - scale.x(gap.from())),
+        percent(scale.x(gap.to())),
+        top,
+        height,
+        (gap.doubtful() ? "No confirmed sighting for " : "No recorded sighting for ")
+            + gap.length());
+  }
+
+  /** Returns the lane of the days on which a subject was seen, or may have been. */
+  private static Lane sightings(
+      CaseChronology chronology, SubjectChronology subject, int y, Scale scale) {
+    Set<Marker> markers = new LinkedHashSet<>();
+    for (ChronologyEvent event : chronology.events()) {
+      Optional<Boolean> seen = chronology.seen().saw(event.cells(), subject.member());
+      if (seen.orElse(chronology.seen().isUnattributed(event.cells()))) {
+        event
+            .day()
+            .ifPresent(
+                day -> markers.add(new Marker(percent(scale.x(day.first())), y, style(seen), 0)));
+      }
+    }
+    return new Lane(wrap(Sentence.capitalise(subject.name())), y, List.copyOf(markers));
   }
 
   /** Numbered markers that would overlap are stacked. Dots in the same place are drawn once. */
   private static Lane lane(
-      List<ChronologyEvent> events, int y, Scale scale, ToIntFunction<ChronologyEvent> numbers) {
+      List<ChronologyEvent> events,
+      int y,
+      Scale scale,
+      ToIntFunction<ChronologyEvent> numbers,
+      SeenSubjects subjects) {
     Set<Marker> markers = new LinkedHashSet<>();
     double[] freeFrom = new double[MAX_STACK];
     for (ChronologyEvent event : events) {
@@ -124,9 +178,12 @@ public record SwimLaneChart(
           freeFrom[level] = x + MARKER_WIDTH;
           markers.add(
               new Marker(
-                  percent(x), y + STACK_STEP * level, seen(event), numbers.applyAsInt(event)));
+                  percent(x),
+                  y + STACK_STEP * level,
+                  seen(event, subjects),
+                  numbers.applyAsInt(event)));
         } else {
-          markers.add(new Marker(percent(x), y, seen(event), 0));
+          markers.add(new Marker(percent(x), y, seen(event, subjects), 0));
         }
       }
     }
@@ -136,8 +193,19 @@ public record SwimLaneChart(
         markers.stream().sorted(Comparator.comparingInt(Marker::number)).toList());
   }
 
-  static String seen(ChronologyEvent event) {
-    return event.seen().map(yes -> yes ? "seen" : "unseen").orElse("unstated");
+  /** Returns the style that says whether any present subject was, or may have been, seen. */
+  static String seen(ChronologyEvent event, SeenSubjects subjects) {
+    return style(
+        event
+            .seen()
+            .map(
+                yes ->
+                    subjects.labels().keySet().stream()
+                        .anyMatch(member -> subjects.saw(event.cells(), member).orElse(yes))));
+  }
+
+  private static String style(Optional<Boolean> seen) {
+    return seen.map(yes -> yes ? "seen" : "unseen").orElse("unstated");
   }
 
   private static List<String> wrap(String name) {

@@ -87,7 +87,12 @@ public class ChronologyController extends AbstractController {
     }
     Map<String, Value> entry = draft.get().entries().get(position - 1);
     return flow(draft.get(), DraftChronology.fingerprint(entry))
-        .show(FormPrefill.with(ChronologyPage.ENTRY, draft.get().columns(), entry));
+        .show(
+            draft
+                .get()
+                .whoSeen()
+                .prefill(
+                    FormPrefill.with(ChronologyPage.ENTRY, draft.get().columns(), entry), entry));
   }
 
   /** Adds, edits or removes an entry, or answers "none", according to the {@code do} field. */
@@ -111,12 +116,19 @@ public class ChronologyController extends AbstractController {
     String edited = data.text(EDITED_ENTRY);
     FormAnswers entry = FormAnswers.read(ChronologyPage.ENTRY, draft.columns(), data);
     return flow(draft, edited)
-        .check(sent -> checkEntry(draft, entry))
+        .check(sent -> checkEntry(draft, entry, data))
         .ifValid(
-            data, () -> execute(data, current -> current.replace(edited, List.of(entry.values()))));
+            data,
+            () ->
+                execute(
+                    data,
+                    current ->
+                        current.replace(
+                            edited, List.of(WhoSeenControl.apply(data, entry.values())))));
   }
 
-  private static List<FieldError> checkEntry(DraftChronology draft, FormAnswers entry) {
+  private static List<FieldError> checkEntry(
+      DraftChronology draft, FormAnswers entry, FormData data) {
     List<FieldError> errors = new ArrayList<>(entry.errors());
     for (GroupSubfield part : draft.field().parts()) {
       String name = ChronologyPage.ENTRY + part.field().id();
@@ -126,6 +138,7 @@ public class ChronologyController extends AbstractController {
         errors.add(FieldError.input(name, "Enter “" + part.field().label() + "”"));
       }
     }
+    draft.whoSeen().error(data, entry.values()).ifPresent(errors::add);
     return errors;
   }
 

@@ -40,7 +40,7 @@ public class ChronologyDownload extends AbstractController {
             .view(user(), new ReturnLocator(reference, review, step, agency))
             .orElseThrow(NotFoundException::new);
     return DraftChronology.of(view)
-        .map(draftChronology -> file(draftChronology.field(), draftChronology.entries()))
+        .map(draftChronology -> file(draftChronology.field(), draftChronology.wordedEntries()))
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 

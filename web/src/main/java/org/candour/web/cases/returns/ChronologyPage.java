@@ -33,6 +33,7 @@ public record ChronologyPage(
     List<Row> rows,
     Pager pager,
     List<Question> questions,
+    List<Question.Pick> whoSeen,
     String editedEntry,
     String none) {
   /** The path below the return's page. */
@@ -64,12 +65,13 @@ public record ChronologyPage(
         editedEntry.isEmpty() ? rows.rows() : List.of(),
         Pager.of(rows, address + PATH + "?page="),
         draft.field().parts().stream().map(part -> question(part, formData, errors)).toList(),
+        draft.whoSeen().options(formData),
         editedEntry,
         draft.entries().isEmpty() ? draft.field().none().orElse("") : "");
   }
 
   private static ListRows.Page<Row> rows(DraftChronology draft, int page, String address) {
-    List<Map<String, Value>> all = draft.entries();
+    List<Map<String, Value>> all = draft.wordedEntries();
     int from = Math.min(all.size(), (page - 1) * SIZE);
     List<Row> rows = new ArrayList<>();
     for (int i = from; i < Math.min(all.size(), from + SIZE); i++) {

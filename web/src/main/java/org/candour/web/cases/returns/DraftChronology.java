@@ -12,6 +12,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.proof.ByteString;
 
 /** The chronology of a draft return, which several users may edit concurrently. */
@@ -61,6 +62,16 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
         .filter(Value.Rows.class::isInstance)
         .map(value -> ((Value.Rows) value).rows())
         .orElse(List.of());
+  }
+
+  /** Returns the entries for display, with who was seen in words. */
+  List<Map<String, Value>> wordedEntries() {
+    return entries().stream().map(view.inCase().seenSubjects()::worded).toList();
+  }
+
+  WhoSeenControl whoSeen() {
+    return new WhoSeenControl(
+        Chronology.asksWhoSeen(field()) ? view.inCase().seenSubjects() : SeenSubjects.NONE);
   }
 
   /** Summarises how much has been entered. */

@@ -38,6 +38,8 @@ record SentChronology(CaseView view, JournalEntry entry, Field field, Value valu
   }
 
   List<Map<String, Value>> entries() {
-    return value.open() instanceof Value.Rows rows ? rows.rows() : List.of();
+    return view.seenSubjects().worded(field, value) instanceof Value.Rows rows
+        ? rows.rows()
+        : List.of();
   }
 }

@@ -12,6 +12,7 @@ import org.candour.application.cases.returns.WordForm;
 import org.candour.application.cases.returns.WrittenAnswer;
 import org.candour.application.cases.returns.WrittenChronology;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
@@ -244,6 +245,11 @@ public record UploadCheckPage(
   private static String text(WrittenChronology.Event event, Field column) {
     return event
         .entry()
+        // Who was seen is shown as written, because the cell holds only a yes.
+        .filter(
+            entry ->
+                !column.id().equals(Chronology.SEEN)
+                    || Chronology.whoSeen(entry.values()).isEmpty())
         .map(entry -> entry.values().get(column.id()))
         .map(column::displayText)
         .orElse(event.cells().getOrDefault(column.id(), ""));

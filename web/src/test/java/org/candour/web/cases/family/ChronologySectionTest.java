@@ -8,21 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.cases.family.SubjectView;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SeenSubjects;
 import org.junit.jupiter.api.Test;
 
 class ChronologySectionTest {
   private static final Field FIELD =
       Chronology.field(
           "events", "Events", Optional.empty(), Optional.empty(), Chronology.defaultColumns());
-  private static final Optional<LocalDate> INCIDENT = Optional.of(LocalDate.of(2027, 1, 5));
+
   private static final Family FAMILY =
       new Family(
           Family.unknown().subject(),
@@ -49,7 +53,45 @@ class ChronologySectionTest {
   }
 
   private static CaseChronology chronology(boolean complete, List<ChronologyEvent> events) {
-    return new CaseChronology("Evie", true, complete, INCIDENT, events);
+    return chronology(complete, events, subject("Evie", "2027-01-05", Map.of()));
+  }
+
+  private static CaseChronology chronology(
+      boolean complete, List<ChronologyEvent> events, SubjectView... subjects) {
+    return CaseChronology.of(
+        List.of(subjects),
+        SeenSubjects.of(Stream.of(subjects).map(SubjectView::member).toList(), subjects.length > 1),
+        true,
+        complete,
+        events);
+  }
+
+  private static Value day(String day) {
+    return new Value.Moment(new OnDate(LocalDate.parse(day)));
+  }
+
+  private static SubjectView subject(String name, String incident, Map<String, Value> details) {
+    return new SubjectView(
+        new FamilyMember(name, details).with(Map.of("name", new Value.Text(name))),
+        new Facts(Map.of("incident-on", day(incident))));
+  }
+
+  private static ChronologyEvent sighting(String day, String... who) {
+    Map<String, Value> cells = new HashMap<>(event("surgery", day, "A visit.", "").cells());
+    cells.putAll(Chronology.sightingOf(List.of(who)));
+    return new ChronologyEvent("surgery", "surgery", FIELD, cells);
+  }
+
+  private static ChronologySection twins(ChronologyEvent latest) {
+    return ChronologySection.of(
+        chronology(
+            true,
+            List.of(sighting("2026-10-20", "Mila", "Noah"), latest),
+            subject("Mila", "2027-01-05", Map.of()),
+            subject("Noah", "2026-12-29", Map.of("died-on", day("2027-01-12")))),
+        FAMILY,
+        "/case",
+        new ChronologyFilter("all", "", "", 1));
   }
 
   private static ChronologySection section(
@@ -71,11 +113,21 @@ class ChronologySectionTest {
 
   @Test
   void claims_no_gap_that_the_evidence_does_not_support() {
-    assertThat(chronology(false, EVENTS).gap()).as("some chronologies are hidden").isEmpty();
-    assertThat(chronology(true, List.of(event("police", "2025", "A call.", ""))).gap())
+    assertThat(chronology(false, EVENTS).subjects().get(0).gap())
+        .as("some chronologies are hidden")
+        .isEmpty();
+    assertThat(
+            chronology(true, List.of(event("police", "2025", "A call.", "")))
+                .subjects()
+                .get(0)
+                .gap())
         .as("never asked")
         .isEmpty();
-    assertThat(chronology(true, List.of(event("police", "2026", "A visit.", "seen"))).gap())
+    assertThat(
+            chronology(true, List.of(event("police", "2026", "A visit.", "seen")))
+                .subjects()
+                .get(0)
+                .gap())
         .as("may have been in December")
         .isEmpty();
   }
@@ -123,5 +175,32 @@ class ChronologySectionTest {
     assertThat(section.rows()).hasSize(100);
     assertThat(section.chart().get(0).ticks()).hasSizeBetween(4, 11);
     assertThat(section.chart().get(0).lanes().get(0).markers()).hasSizeLessThan(1_000);
+  }
+
+  @Test
+  void does_not_let_a_sighting_of_one_twin_hide_the_gap_of_the_other() {
+    ChronologySection section = twins(sighting("2026-12-20", "Mila"));
+    SwimLaneChart chart = section.chart().get(0);
+
+    assertThat(section.headline())
+        .isEqualTo("No agency recorded seeing Noah in the 10 weeks before the incident");
+    assertThat(section.rows())
+        .extracting(ChronologySection.Row::seenText)
+        .containsExactly("Mila and Noah", "Mila only");
+    assertThat(chart.lanes())
+        .extracting(lane -> lane.name().get(0) + " " + lane.markers().size())
+        .containsExactly("Mila 2", "Noah 1", "surgery 2");
+    assertThat(chart.milestones())
+        .extracting(SwimLaneChart.Milestone::label)
+        .containsExactly("Incident", "Incident", "Died");
+    assertThat(chart.milestones()).extracting(SwimLaneChart.Milestone::x).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void does_not_guess_whom_a_plain_yes_means() {
+    assertThat(twins(event("police", "2026-12-20", "A call.", "seen")).notes())
+        .startsWith(
+            "It is not known whether Mila was seen in the 11 weeks before the incident.",
+            "It is not known whether Noah was seen in the 10 weeks before the incident.");
   }
 }

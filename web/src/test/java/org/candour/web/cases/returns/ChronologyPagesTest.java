@@ -24,16 +24,21 @@ import org.candour.application.common.imports.TableImporter;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Pager;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -144,11 +149,59 @@ class ChronologyPagesTest {
     ImportPreview<ChronologyTarget.Entry> preview =
         TableImporter.preview(
             ImportSource.read(new PartnershipId("here"), file.toByteArray()),
-            new ChronologyTarget(ASKED, List.of(), LocalDate.of(2026, 12, 24)),
+            new ChronologyTarget(ASKED, List.of(), LocalDate.of(2026, 12, 24), SeenSubjects.NONE),
             ImportChoices.NONE);
 
     assertEquals(
         List.of(partial, EARLY),
         preview.parsedRows().stream().map(ChronologyTarget.Entry::values).toList());
+  }
+
+  @Test
+  void ask_which_of_several_subjects_was_seen() {
+    WhoSeenControl control =
+        new WhoSeenControl(
+            SeenSubjects.of(
+                List.of(
+                    new FamilyMember("a", Map.of("name", new Value.Text("Mila Novak"))),
+                    new FamilyMember("b", Map.of("name", new Value.Text("Noah Novak")))),
+                true));
+    Map<String, Value> yes = Map.of(Chronology.SEEN, new Value.YesNo(true));
+    Map<String, Value> mila = Chronology.sightingOf(List.of("a"));
+    FormData ticked = control.prefill(FormData.empty(), mila);
+
+    Field column =
+        new Field(Chronology.SEEN, "Seen", Optional.empty(), FieldKind.YES_NO, List.of(), true);
+    DraftChronology draft = rows(new Value.Text(""));
+    Pager pager = ChronologyPage.of(draft, 1, "", ticked, List.of()).pager();
+    Question question =
+        Question.of(
+            ChronologyPage.ENTRY + column.id(), column, Optional.empty(), false, ticked, List.of());
+    String html =
+        TestPageRenderer.page(
+            "returns/chronology.vm",
+            CaseHeader.subpage(draft.view().inCase(), "Chronology"),
+            new ChronologyPage(
+                "Case",
+                "Police",
+                "Events",
+                "",
+                "",
+                "/a",
+                "/b",
+                List.of(),
+                List.of(),
+                pager,
+                List.of(question),
+                control.options(ticked),
+                "",
+                ""));
+
+    assertTrue(html.matches("(?s).*name=\"who-seen\"[^>]*value=\"a\"[^>]* checked.*"), html);
+    assertEquals(mila, WhoSeenControl.apply(ticked, yes));
+    assertFalse(control.error(ticked, yes).isPresent());
+    assertFalse(control.error(control.prefill(FormData.empty(), yes), yes).isPresent());
+    assertTrue(control.error(FormData.empty(), yes).isPresent());
+    assertTrue(control.error(ticked, Map.of(Chronology.SEEN, new Value.YesNo(false))).isPresent());
   }
 }

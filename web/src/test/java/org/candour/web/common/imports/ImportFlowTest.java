@@ -25,6 +25,7 @@ import org.candour.document.table.TableFile;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.family.SeenSubjects;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -46,7 +47,8 @@ class ImportFlowTest {
               Optional.empty(),
               Chronology.defaultColumns()),
           List.of(),
-          LocalDate.of(2026, 12, 24));
+          LocalDate.of(2026, 12, 24),
+          SeenSubjects.NONE);
 
   private static final ImportPage.Wording WORDING =
       new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back");
