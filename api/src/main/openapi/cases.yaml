@@ -2077,6 +2077,8 @@ components:
         - $ref: "#/components/schemas/RemoveRelative"
         - $ref: "#/components/schemas/RecordSubject"
         - $ref: "#/components/schemas/WithdrawSubject"
+        - $ref: "#/components/schemas/RecordDeath"
+        - $ref: "#/components/schemas/WithdrawDeath"
         - $ref: "#/components/schemas/NoteScrutiny"
         - $ref: "#/components/schemas/AnswerChallenge"
         - $ref: "#/components/schemas/Agree"
@@ -2121,6 +2123,8 @@ components:
           remove-relative: "#/components/schemas/RemoveRelative"
           record-subject: "#/components/schemas/RecordSubject"
           withdraw-subject: "#/components/schemas/WithdrawSubject"
+          record-death: "#/components/schemas/RecordDeath"
+          withdraw-death: "#/components/schemas/WithdrawDeath"
           note-scrutiny: "#/components/schemas/NoteScrutiny"
           answer-challenge: "#/components/schemas/AnswerChallenge"
           agree: "#/components/schemas/Agree"
@@ -2621,6 +2625,28 @@ components:
           properties:
             do: { type: string, enum: [withdraw-subject] }
             member: { type: string, maxLength: 200 }
+    RecordDeath:
+      description: |
+        Records that a subject has died. Business unit only. A notice that it raises counts from now or, if it is sent
+        as a report, from `happened`: when the death became known. Send it again to change either date.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [record-death] }
+            member: { type: string, maxLength: 200, description: "A subject's id in the family." }
+            diedOn: { type: string, maxLength: 200, description: "The date of death, if known, such as `2026-03-12` or `2026-03`." }
+            kind: { type: string, maxLength: 200, description: "The policy's coded answer, only if several of them mean a death." }
+    WithdrawDeath:
+      description: Withdraws a death that was recorded by mistake. Notices still owed for it lapse. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [withdraw-death] }
+            member: { type: string, maxLength: 200 }
     FamilyDetails:
       type: object
       description: |
@@ -3058,9 +3084,14 @@ components:
     Test:
       x-record: org.candour.api.cases.ReviewResponse$TestResponse
       description: A review criterion and its result. Results do not make the decision.
+    EarlierNotice:
+      x-record: org.candour.api.cases.StepResponse$EarlierNotice
+      description: A notice that was given before its step was owed again, with its own date and deadlines.
     Step:
       x-record: org.candour.api.cases.StepResponse
       properties:
+        subjects: { description: "The family ids of those whom it is about, if it concerns particular subjects." }
+        earlierNotices: { description: "Oldest first. The step's other fields describe the latest notice." }
         taskName: { description: The name to show while the step is to be done. }
         doneName: { description: The name to show once it is completed. }
         guidance: { description: What the policy says about how to do the step. }

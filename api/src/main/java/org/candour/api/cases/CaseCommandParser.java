@@ -16,6 +16,7 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -84,6 +85,10 @@ public final class CaseCommandParser {
               Map.entry(
                   "withdraw-subject",
                   (json, framework) -> FamilyCommandParser.withdrawSubject(json)),
+              Map.entry("record-death", (json, framework) -> FamilyCommandParser.recordDeath(json)),
+              Map.entry(
+                  "withdraw-death",
+                  (json, framework) -> new FamilyCommand.WithdrawDeath(json.text("member"))),
               Map.entry("note-scrutiny", CaseCommandParser::note),
               Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
               Map.entry("agree", CaseCommandParser::agree),

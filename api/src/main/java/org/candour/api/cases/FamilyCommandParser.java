@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
+import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 
@@ -40,6 +41,16 @@ final class FamilyCommandParser {
 
   static CaseCommand recordSubject(JsonRequest json, Framework framework) {
     return new FamilyCommand.RecordSubject(json.text("member"), facts(json, framework));
+  }
+
+  static CaseCommand recordDeath(JsonRequest json) {
+    Optional<Value> date =
+        json.optionalText("diedOn")
+            .map(
+                text ->
+                    parser(Deaths.DETAILS)
+                        .parseOne(json, "diedOn", FamilyFields.DIED_ON, json.answer("diedOn")));
+    return new FamilyCommand.RecordDeath(json.text("member"), date, json.optionalText("kind"));
   }
 
   static CaseCommand withdrawSubject(JsonRequest json) {

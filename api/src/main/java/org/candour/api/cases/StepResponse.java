@@ -42,7 +42,12 @@ public record StepResponse(
     Optional<EventTime> met,
     Optional<EventTime> planned,
     Optional<ReasonResponse> silence,
-    Map<String, String> byAgency) {
+    Map<String, String> byAgency,
+    List<String> subjects,
+    List<EarlierNotice> earlierNotices) {
+  /** A notice that was given before the step was owed again. */
+  public record EarlierNotice(
+      List<String> subjects, Optional<EventTime> met, List<DueResponse> due) {}
 
   /** The ID and label of an option, outcome or answer. */
   public record OutcomeResponse(String id, String label) {}
@@ -69,6 +74,13 @@ public record StepResponse(
         status.knownDate(),
         status.planned(),
         status.history().silence().map(silent -> ReasonResponse.of(silent.why())),
-        status.byAgency());
+        status.byAgency(),
+        status.subjects(),
+        status.earlier().stream()
+            .map(
+                notice ->
+                    new EarlierNotice(
+                        notice.subjects(), notice.knownDate(), DueResponse.all(notice.due())))
+            .toList());
   }
 }

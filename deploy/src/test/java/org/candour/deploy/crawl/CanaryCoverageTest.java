@@ -221,6 +221,8 @@ class CanaryCoverageTest {
           "TellProgram ProgramTold DrawSample SampleDrawn TakeScrutinySample ScrutinySampleTaken",
           "Writes the same FactsRecorded event as a referral, which has a canary",
           "RecordFacts",
+          "Holds only a date and a coded answer",
+          "RecordDeath",
           "Its only text is copied from AnswerAgreed, which has a canary",
           "AccessGiven",
           "Quotes findings and actions, which have canaries, once one of their readers sends them for approval. PeriodReportTest checks their erasure",

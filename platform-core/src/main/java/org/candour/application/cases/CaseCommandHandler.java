@@ -315,6 +315,12 @@ public record CaseCommandHandler(CommandContext context) {
     if (command instanceof ContactCommand contactCommand) {
       return List.of(new ContactEventMapper(context, journal.entries()).eventFor(contactCommand));
     }
+    if (command instanceof FamilyCommand.RecordDeath death) {
+      return new DeathEventMapper(context, row).eventsFor(death);
+    }
+    if (command instanceof FamilyCommand.WithdrawDeath withdrawal) {
+      return new DeathEventMapper(context, row).eventsFor(withdrawal);
+    }
     if (command instanceof FamilyCommand familyCommand) {
       return List.of(FamilyEventMapper.eventFor(familyCommand, journal.entries()));
     }

@@ -62,7 +62,10 @@ record AssessmentFilter(
         reviews.add(shown);
       }
     }
-    Facts facts = reads ? assessment.facts() : facts(assessment);
+    Facts facts =
+        reads
+            ? assessment.facts()
+            : new DeathsForAgency(caseFile, reader, assessment).update(facts(assessment));
     List<Assessment.Attention> findings =
         new LazyList<>(
             () ->

@@ -128,7 +128,8 @@ public record CaseVisibilityFilter(
       return Family.of(caseFile.journal(), assessment.knownAt());
     }
     return reader.isAskedForReturn()
-        ? new FamilyForAgency(caseFile, reader).family()
+        ? new DeathsForAgency(caseFile, reader, assessment)
+            .addTo(new FamilyForAgency(caseFile, reader).family())
         : Family.unknown();
   }
 

@@ -32,7 +32,7 @@ public final class CaseJournalIndex {
   private final Journal journal;
   private final Map<String, Value> facts = new HashMap<>();
   private final Facts asFacts;
-  private final boolean saysDied;
+
   private final TreeMap<Long, Map<String, Value>> factsByEntry = new TreeMap<>();
   private final FrameworkHistory frameworks;
   private final Map<String, Long> subjectSequences = new HashMap<>();
@@ -43,13 +43,14 @@ public final class CaseJournalIndex {
 
   private @Nullable Contacts contacts;
   private @Nullable ActionPlan plan;
+  private @Nullable DeathHistory deaths;
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
     journal = caseFile.journal().asOf(knownAt);
     frameworks = caseFile.frameworks();
     journal.active().forEach(this::read);
     asFacts = withSubjects(facts, Long.MAX_VALUE);
-    saysDied = Family.saysDied(asFacts);
+
     caseDuties.ifPresent(new SharedDuties(this, frameworks)::link);
   }
 
@@ -58,9 +59,7 @@ public final class CaseJournalIndex {
     if (subjectSequences.isEmpty()) {
       return alone;
     }
-    Family family =
-        Family.of(
-            journal.stream().filter(entry -> entry.sequence() < before).toList(), Instant.MAX);
+    Family family = familyBefore(before);
     return reviews.values().stream()
         .reduce((earlier, later) -> later)
         .flatMap(review -> frameworks.version(review.version()))
@@ -134,9 +133,11 @@ public final class CaseJournalIndex {
     return asFacts;
   }
 
-  /** Whether the facts say that the first subject has died. */
-  boolean saysDied() {
-    return saysDied;
+  DeathHistory deaths() {
+    if (deaths == null) {
+      deaths = new DeathHistory(this);
+    }
+    return deaths;
   }
 
   /** Returns the sequence number of the entry that last set this fact, or 0 if none did. */
@@ -144,12 +145,19 @@ public final class CaseJournalIndex {
     return factSequences.getOrDefault(fact, 0L);
   }
 
-  /** Returns the first entry after this one that gave a fact its present value. */
-  Optional<KnownEntry> firstToSet(String fact, long after) {
-    return factsByEntry.tailMap(after, false).entrySet().stream()
-        .filter(entry -> new Facts(entry.getValue()).of(fact).equals(asFacts.of(fact)))
-        .findFirst()
-        .flatMap(entry -> journal.find(entry.getKey()));
+  Map<String, Value> factsSetBy(long sequence) {
+    return factsByEntry.getOrDefault(sequence, Map.of());
+  }
+
+  Facts factsBefore(long sequence) {
+    Map<String, Value> then = new HashMap<>();
+    factsByEntry.headMap(sequence).values().forEach(then::putAll);
+    return withSubjects(then, sequence);
+  }
+
+  Family familyBefore(long sequence) {
+    return Family.of(
+        journal.stream().filter(entry -> entry.sequence() < sequence).toList(), Instant.MAX);
   }
 
   /** Returns the entry since which the facts have met a test without a break. */

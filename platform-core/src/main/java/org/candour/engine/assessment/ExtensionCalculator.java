@@ -14,8 +14,11 @@ import org.candour.domain.time.LondonTime;
  * Calculates the extended date of a limit. Extending a decision also extends everything with the
  * same anchor: its other limits, its endorsements and the steps after it. Target dates do not move
  * with it.
+ *
+ * @param before the entry from which extensions are ignored
  */
-record ExtensionCalculator(ReviewType type, ReviewJournalIndex review, TimeLimitCalculator clock) {
+record ExtensionCalculator(
+    ReviewType type, ReviewJournalIndex review, TimeLimitCalculator clock, long before) {
 
   /**
    * An extended date.
@@ -34,7 +37,7 @@ record ExtensionCalculator(ReviewType type, ReviewJournalIndex review, TimeLimit
 
   private Optional<ExtendedDate> direct(Step step, TimeLimit limit) {
     return review
-        .extendedTo(step.id(), limit.rule().id().value())
+        .extendedTo(step.id(), limit.rule().id().value(), before)
         .map(day -> new ExtendedDate(day, "Extended to " + LondonTime.format(day)));
   }
 
@@ -58,7 +61,7 @@ record ExtensionCalculator(ReviewType type, ReviewJournalIndex review, TimeLimit
 
   /** Moves the limit by as many working days as the other one was extended. */
   private Optional<ExtendedDate> with(Step first, TimeLimit other, TimeLimit limit) {
-    Optional<LocalDate> extended = review.extendedTo(first.id(), other.rule().id().value());
+    Optional<LocalDate> extended = review.extendedTo(first.id(), other.rule().id().value(), before);
     if (extended.isEmpty()) {
       return Optional.empty();
     }

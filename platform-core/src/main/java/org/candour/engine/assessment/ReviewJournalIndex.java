@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.RecordFigure;
@@ -44,7 +46,7 @@ public final class ReviewJournalIndex {
   private final List<KnownEntry> all = new ArrayList<>();
   private final Map<String, List<KnownEntry>> byStep = new HashMap<>();
   private final List<Map.Entry<String, KnownEntry>> shared = new ArrayList<>();
-  private final Map<String, LocalDate> extensions = new HashMap<>();
+  private final Map<String, NavigableMap<Long, LocalDate>> extensions = new HashMap<>();
   private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
   private final Map<String, Long> reopenings = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
@@ -242,7 +244,9 @@ public final class ReviewJournalIndex {
                       .agencies()
                       .forEach(a -> individualDeadlines.put(key(asked.step(), a), day)));
     } else if (known.event() instanceof Extended extended) {
-      extensions.put(key(extended.step(), extended.rule()), extended.until());
+      extensions
+          .computeIfAbsent(key(extended.step(), extended.rule()), key -> new TreeMap<>())
+          .put(known.sequence(), extended.until());
     } else {
       ReviewStepKey.from(known.event())
           .ifPresent(key -> byStep.computeIfAbsent(key.step(), s -> new ArrayList<>()).add(known));
@@ -313,9 +317,11 @@ public final class ReviewJournalIndex {
     return !extensions.isEmpty();
   }
 
-  /** Returns the extended date of a step's limit under this rule, if any. */
-  Optional<LocalDate> extendedTo(String step, String rule) {
-    return Optional.ofNullable(extensions.get(key(step, rule)));
+  /** Returns the extended date of a step's limit under this rule, as it was before an entry. */
+  Optional<LocalDate> extendedTo(String step, String rule, long before) {
+    return Optional.ofNullable(extensions.get(key(step, rule)))
+        .map(dates -> dates.lowerEntry(before))
+        .map(Map.Entry::getValue);
   }
 
   /** Returns an agency's individual deadline for a step, if any. */

@@ -1,13 +1,11 @@
 package org.candour.engine.assessment;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.family.Family;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -60,10 +58,17 @@ record SharedDuties(CaseJournalIndex index, FrameworkHistory frameworks) {
     return entry.event() instanceof ProgressEvent.StepDone;
   }
 
+  private record Covered(String subject, boolean died, Optional<DeathHistory.LaterDeath> death) {}
+
   /** Returns the subjects when a notice was recorded, and whether each had died. */
-  private Map<String, Boolean> coverage(KnownEntry notice) {
-    return index.factsAt(notice.sequence()).bySubject().entrySet().stream()
-        .collect(
-            Collectors.toMap(Map.Entry::getKey, subject -> Family.saysDied(subject.getValue())));
+  private List<Covered> coverage(KnownEntry notice) {
+    DeathHistory deaths = index.deaths();
+    long after = notice.sequence() + 1;
+    return deaths.subjectsBefore(after).keySet().stream()
+        .map(
+            subject ->
+                new Covered(
+                    subject, deaths.hadDied(subject, after), deaths.laterDeath(subject, after)))
+        .toList();
   }
 }

@@ -2,12 +2,10 @@ package org.candour.engine.assessment;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -44,7 +42,6 @@ public final class StepReader {
   private final Prohibitions prohibitions;
 
   private final StepDeadlineBuilder deadlines;
-  private final Function<Facts, StepDeadlineBuilder> deadlinesFor;
   private final SubjectDuties subjects;
   private final Optional<ReviewEnding> closed;
   private final Map<String, Step> byId;
@@ -74,25 +71,26 @@ public final class StepReader {
     this.closed = ended.or(this::recordedEnding);
     this.prohibitions = new Prohibitions(type, index.facts());
     this.byId = type.byId();
-    this.subjects = new SubjectDuties(index, review, this::evaluate);
-    this.deadlinesFor =
-        facts -> {
+    SubjectDuties.Deadlines deadlinesFor =
+        (facts, death, extendedBefore) -> {
           TimeLimitCalculator calculator =
               new TimeLimitCalculator(
                   calendar,
-                  new AnchorResolver(index, facts, review, calendar, this::of, Optional.empty()));
+                  new AnchorResolver(index, facts, review, calendar, this::of, Optional.empty()),
+                  death);
           return new StepDeadlineBuilder(
               framework,
               review,
               calculator,
-              new ExtensionCalculator(type, review, calculator),
+              new ExtensionCalculator(type, review, calculator, extendedBefore),
               new LeadTime(type, this::of, calendar),
               new RequestTimes(type, review, index, this::of, this::evaluate),
               new EscalationDeadlines(review, index.facts(), calendar, about),
               criterion -> evaluate(criterion, facts),
               about);
         };
-    this.deadlines = deadlinesFor.apply(index.facts());
+    this.deadlines = deadlinesFor.apply(index.facts(), Optional.empty(), Long.MAX_VALUE);
+    this.subjects = new SubjectDuties(index, review, this::evaluate, deadlinesFor);
   }
 
   /**
@@ -106,47 +104,21 @@ public final class StepReader {
     }
     List<StepStatus> dated = new ArrayList<>(states.size());
     for (StepStatus state : withRecurrencesEnded(states)) {
-      StepStatus status = forEachSubject(keepingOwedReturns(state));
-      dated.add(status.withDeadlines(dueOf(status)).plannedFor(planned(status)));
+      dated.add(withDeadlines(keepingOwedReturns(state)).plannedFor(planned(state)));
     }
     return List.copyOf(dated);
   }
 
-  /** Reopens a notice for a subject whom it did not cover. No other step waits for that. */
-  private StepStatus forEachSubject(StepStatus status) {
+  /** Also reopens a notice for a subject whom it did not cover. No other step waits for that. */
+  private StepStatus withDeadlines(StepStatus status) {
     Step step = status.step();
     if (status.state() == State.NOT_ASKED || step.isReplaced() || !subjects.distinguishes(step)) {
-      return status;
+      return status.withDeadlines(dueOf(status));
     }
-    boolean again =
-        status.state() == State.MET
-            && subjects.isOwedAgain(step)
-            && closed.map(ending -> ending.stillAllows(step)).orElse(true);
-    List<String> about = subjects.about(step);
-    List<StepDeadline> firstDue =
-        status.state() == State.MET && !about.isEmpty()
-            ? deadlines.of(subjects.firstDone(step).map(status::metAt).orElse(status))
-            : List.of();
-    return (again ? StepStatus.withoutDetails(step, State.OPEN, List.of()) : status)
-        .about(about, firstDue);
-  }
-
-  /** A step about several people is due by the dates of the one for whom it is most urgent. */
-  private List<StepDeadline> ownDeadlines(StepStatus status) {
-    if (status.subjects().isEmpty()) {
-      return deadlines.of(status);
-    }
-    return status.subjects().stream()
-        .map(subject -> deadlinesFor.apply(subjects.datesOf(subject, status)).of(status))
-        .map(due -> subjects.applicable(status.step(), due))
-        .min(
-            Comparator.comparing(
-                due ->
-                    due.stream()
-                        .flatMap(deadline -> deadline.dueBefore().stream())
-                        .min(Comparator.naturalOrder())
-                        .orElse(Instant.MAX)))
-        .orElseThrow();
+    StepStatus latest =
+        subjects.apply(status, closed.map(ending -> ending.stillAllows(step)).orElse(true));
+    List<StepDeadline> ofItems = items.deadlines(latest);
+    return ofItems.isEmpty() ? latest : latest.withDeadlines(ofItems);
   }
 
   /**
@@ -225,7 +197,7 @@ public final class StepReader {
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<StepDeadline> dueOf(StepStatus status) {
     List<StepDeadline> ofItems = items.deadlines(status);
-    List<StepDeadline> due = ofItems.isEmpty() ? ownDeadlines(status) : ofItems;
+    List<StepDeadline> due = ofItems.isEmpty() ? deadlines.of(status) : ofItems;
     return status.overtaken()
         ? overtakingDecision(status.step())
             .flatMap(StepStatus::met)

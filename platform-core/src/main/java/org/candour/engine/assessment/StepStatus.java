@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Owner;
@@ -38,23 +39,35 @@ public record StepStatus(
    *
    * @param subjects the member ids of those whom it is about, if it depends on the facts of a
    *     person and the case has several subjects, or it is the notice of a later death
-   * @param firstDue for a step that can be owed again, its deadlines when it was first done
+   * @param deaths when each death that raised it became known, by member id
+   * @param earlier for a notice that was owed again, those given before, oldest first
    */
   public record Schedule(
       List<StepDeadline> due,
       Optional<EventTime> planned,
       List<String> subjects,
-      List<StepDeadline> firstDue) {
+      Map<String, EventTime> deaths,
+      List<StepStatus> earlier) {
     static final Schedule NONE = new Schedule(List.of(), Optional.empty());
 
     public Schedule {
       due = List.copyOf(due);
       subjects = List.copyOf(subjects);
-      firstDue = List.copyOf(firstDue);
+      deaths = Map.copyOf(deaths);
+      // A reader may see the schedule without the results.
+      earlier =
+          earlier.isEmpty()
+              ? List.of()
+              : earlier.stream()
+                  .map(
+                      notice ->
+                          notice.with(
+                              Result.timeOnly(notice.met()).with(notice.result().provenance())))
+                  .toList();
     }
 
     public Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
-      this(due, planned, List.of(), List.of());
+      this(due, planned, List.of(), Map.of(), List.of());
     }
   }
 
@@ -134,11 +147,20 @@ public record StepStatus(
 
   /** Returns its deadlines, ignoring any second notice. */
   public List<StepDeadline> firstDue() {
-    return schedule.firstDue().isEmpty() ? due() : schedule.firstDue();
+    return firstOccurrence().due();
   }
 
-  StepStatus about(List<String> subjects, List<StepDeadline> firstDue) {
-    return with(new Schedule(due(), planned(), subjects, firstDue));
+  public StepStatus firstOccurrence() {
+    return earlier().isEmpty() ? this : earlier().get(0);
+  }
+
+  public List<StepStatus> earlier() {
+    return schedule.earlier();
+  }
+
+  /** Returns each earlier notice, then this status. */
+  public Stream<StepStatus> occurrences() {
+    return Stream.concat(earlier().stream(), Stream.of(this));
   }
 
   public Optional<EventTime> planned() {
@@ -334,7 +356,7 @@ public record StepStatus(
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
-    return with(new Schedule(stepDeadlines, planned(), subjects(), schedule.firstDue()));
+    return with(new Schedule(stepDeadlines, planned(), subjects(), schedule.deaths(), earlier()));
   }
 
   StepStatus metAt(EventTime when) {
@@ -343,7 +365,7 @@ public record StepStatus(
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
-    return with(new Schedule(due(), day, subjects(), schedule.firstDue()));
+    return with(new Schedule(due(), day, subjects(), schedule.deaths(), earlier()));
   }
 
   StepStatus withState(State other) {

@@ -1,25 +1,29 @@
 package org.candour.engine.assessment;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Meaning;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
-import org.candour.engine.family.Family;
+import org.candour.engine.assessment.DeathHistory.LaterDeath;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -29,57 +33,287 @@ import org.candour.engine.validation.KnownEntry;
 record SubjectDuties(
     CaseJournalIndex index,
     ReviewJournalIndex review,
-    BiFunction<Criterion, Facts, Finding> evaluator) {
+    BiFunction<Criterion, Facts, Finding> evaluator,
+    Deadlines deadlines) {
+  private static final long NOW = Long.MAX_VALUE;
+
+  /** Counts deadlines from these facts, with the extensions granted before an entry. */
+  interface Deadlines {
+    StepDeadlineBuilder apply(Facts facts, Optional<DeathAnchor> death, long extendedBefore);
+  }
+
+  /**
+   * One occasion on which a step was owed.
+   *
+   * @param deaths the deaths that raised it, by subject
+   */
+  private record Round(StepStatus status, List<String> subjects, Map<String, LaterDeath> deaths) {}
+
   /** Whether it matters whom a step is about. With one subject, only a later death makes it so. */
   boolean distinguishes(Step step) {
-    return index.facts().hasSeveralSubjects() || firstSubjectsLaterDeath(step).isPresent();
-  }
-
-  /** Returns when a step was first done, which a second notice does not change. */
-  Optional<EventTime> firstDone(Step step) {
-    if (step instanceof Step.Obligation duty && duty.doneOn().isPresent()) {
-      return index.facts().of(duty.doneOn().get()).moment();
+    if (index.facts().hasSeveralSubjects()) {
+      return isAlwaysOwed(step) || isAboutPeople(step);
     }
-    return records(step).stream()
-        .findFirst()
-        .flatMap(index.journal()::find)
-        .map(KnownEntry::happened);
+    return index.deaths().hasLaterDeaths() && isRaisedByDeath(step);
   }
 
   /**
-   * Returns the facts from which a step's deadlines count for one subject. The first subject's
-   * dates also time the review, so they stay as they were after a later death. Its notice counts
-   * instead from when the death was recorded.
+   * Returns a step's latest status with its subjects, its deadlines and any earlier notices.
+   *
+   * @param canReopen whether the review still allows the step
    */
-  Facts datesOf(String subject, StepStatus status) {
-    Step step = status.step();
-    Facts own = index.facts().bySubject().getOrDefault(subject, index.facts());
-    Optional<KnownEntry> death =
-        subject.equals(Family.SUBJECT) ? firstSubjectsLaterDeath(step) : Optional.empty();
-    if (death.isEmpty()
-        || status.sequence().filter(done -> done < death.get().sequence()).isPresent()) {
-      return own;
+  StepStatus apply(StepStatus status, boolean canReopen) {
+    List<Round> rounds = rounds(status, canReopen);
+    List<StepStatus> dated = new ArrayList<>();
+    for (int number = 0; number < rounds.size(); number++) {
+      Round round = rounds.get(number);
+      List<LaterDeath> following =
+          rounds.stream()
+              .skip(number + 1L)
+              .flatMap(later -> later.deaths().values().stream())
+              .toList();
+      Map<String, EventTime> known = new HashMap<>();
+      round.deaths().forEach((subject, death) -> known.put(subject, death.known()));
+      StepStatus own = number == 0 ? asFirstGiven(round.status(), following) : round.status();
+      dated.add(
+          own.with(
+              new StepStatus.Schedule(
+                  due(own, round, following, number > 0),
+                  own.planned(),
+                  round.subjects(),
+                  known,
+                  number == rounds.size() - 1 ? dated : List.of())));
     }
-    Facts then = index.factsAt(firstNotice(step).orElseThrow());
-    Map<String, Value> dates = new HashMap<>();
-    for (String date : datesCountedFrom(step)) {
-      if (own.of(date).equals(then.of(date))) {
-        dates.put(date, new Value.Moment(death.get().happened()));
+    return dated.get(dated.size() - 1);
+  }
+
+  private List<Round> rounds(StepStatus status, boolean canReopen) {
+    Step step = status.step();
+    List<KnownEntry> records = records(step);
+    if (records.isEmpty()) {
+      return List.of(first(status, NOW));
+    }
+    KnownEntry last = records.get(records.size() - 1);
+    if (!isNotice(step) || status.state() != StepStatus.State.MET) {
+      return List.of(first(status, last.sequence() + 1));
+    }
+    List<Round> rounds = new ArrayList<>();
+    rounds.add(first(given(status, records.get(0)), records.get(0).sequence() + 1));
+    for (int number = 1; number < records.size(); number++) {
+      KnownEntry notice = records.get(number);
+      next(given(status, notice), records.get(number - 1), notice.sequence() + 1)
+          .ifPresent(rounds::add);
+    }
+    next(StepStatus.withoutDetails(step, StepStatus.State.OPEN, List.of()), last, NOW).stream()
+        .flatMap(owed -> settledByFacts(owed, status, last).stream())
+        .filter(round -> canReopen || round.status().isDone())
+        .forEach(rounds::add);
+    return rounds;
+  }
+
+  private static StepStatus given(StepStatus latest, KnownEntry notice) {
+    return latest.sequence().equals(Optional.of(notice.sequence()))
+        ? latest
+        : StepStatus.met(latest.step(), notice, "done", "Done");
+  }
+
+  /** A death raises the first notice only if it would not have been owed otherwise. */
+  private Round first(StepStatus status, long before) {
+    Step step = status.step();
+    List<String> subjects = isAlwaysOwed(step) ? List.of() : answering(Answer.YES, step, before);
+    return round(
+        status,
+        subjects,
+        before,
+        death ->
+            answer(step, restored(factsOf(death.subject(), before), death, Set.of()))
+                != Answer.YES);
+  }
+
+  /** Returns the round for those whom a notice did not cover, if there are any. */
+  private Optional<Round> next(StepStatus status, KnownEntry notice, long before) {
+    Step step = status.step();
+    List<String> subjects =
+        answering(Answer.YES, step, before).stream()
+            .filter(subject -> !covers(notice, step, subject, before))
+            .toList();
+    return subjects.isEmpty()
+        ? Optional.empty()
+        : Optional.of(round(status, subjects, before, death -> true));
+  }
+
+  private Round round(
+      StepStatus status, List<String> subjects, long before, Predicate<LaterDeath> raises) {
+    Map<String, LaterDeath> deaths = new HashMap<>();
+    if (isRaisedByDeath(status.step())) {
+      for (String subject : subjects) {
+        index
+            .deaths()
+            .laterDeath(subject, before)
+            .filter(raises)
+            .ifPresent(death -> deaths.put(subject, death));
       }
     }
-    return own.with(dates);
+    return new Round(status, subjects, deaths);
   }
 
-  /**
-   * A second notice counts from its own dates, so a limit from the referral binds only the first.
-   */
-  List<StepDeadline> applicable(Step step, List<StepDeadline> deadlines) {
-    if (!isNotice(step)
-        || datesCountedFrom(step).isEmpty()
-        || (notices(step).size() < 2 && !isOwedAgain(step))) {
-      return deadlines;
+  /** A death is a new event, even for a person whose serious harm was notified. */
+  private boolean covers(KnownEntry notice, Step step, String subject, long before) {
+    DeathHistory deaths = index.deaths();
+    long given = notice.sequence() + 1;
+    long since = Math.max(given, index.subjectSince(subject));
+    Optional<LaterDeath> later =
+        deaths.laterDeath(subject, before).filter(death -> death.sequence() >= given);
+    // A person whose death was notified by mistake may die afterwards.
+    boolean diedSince =
+        isRaisedByDeath(step)
+            && deaths.hadDied(subject, before)
+            && (!deaths.hadDied(subject, since)
+                || later
+                    .filter(death -> death.known().start().isAfter(notice.happened().last()))
+                    .isPresent());
+    if (isAlwaysOwed(step)) {
+      return !diedSince;
     }
-    return deadlines.stream().filter(due -> !countsOnlyFromReferral(step, due)).toList();
+    List<String> concerned = answering(Answer.YES, step, given);
+    if (!concerned.isEmpty()) {
+      return concerned.contains(subject) && !diedSince;
+    }
+    // It was given before the facts were complete, so it was about those whom it might concern.
+    List<String> possible = answering(Answer.NOT_KNOWN, step, given);
+    return (possible.isEmpty() ? since == given : possible.contains(subject))
+        && !(diedSince && later.isPresent());
+  }
+
+  /** A notice whose date is a fact is given again by recording a new date for that person. */
+  private List<Round> settledByFacts(Round owed, StepStatus met, KnownEntry notice) {
+    List<Round> rounds = new ArrayList<>();
+    List<String> left = new ArrayList<>();
+    for (String subject : owed.subjects()) {
+      Facts now = factsOf(subject, NOW);
+      Facts then =
+          Optional.ofNullable(owed.deaths().get(subject))
+              .map(LaterDeath::before)
+              .orElseGet(
+                  () ->
+                      factsOf(
+                          subject, Math.max(notice.sequence() + 1, index.subjectSince(subject))));
+      doneOn(met.step())
+          .filter(date -> isNewDate(date, now, then))
+          .flatMap(date -> now.of(date).moment())
+          .ifPresentOrElse(
+              when -> rounds.add(round(met.metAt(when), List.of(subject), NOW, death -> true)),
+              () -> left.add(subject));
+    }
+    if (!left.isEmpty()) {
+      rounds.add(round(owed.status(), left, NOW, death -> true));
+    }
+    return rounds;
+  }
+
+  private StepStatus asFirstGiven(StepStatus status, List<LaterDeath> following) {
+    return doneOn(status.step())
+        .filter(date -> status.state() == StepStatus.State.MET)
+        .map(
+            date ->
+                status.metAt(
+                    ofCase(status.step(), following)
+                        .of(date)
+                        .moment()
+                        .orElse(review.opening().happened())))
+        .orElse(status);
+  }
+
+  /** A step about several people is due by the dates of the one for whom it is most urgent. */
+  private List<StepDeadline> due(
+      StepStatus status, Round round, List<LaterDeath> following, boolean repeated) {
+    Step step = status.step();
+    // More time for a later notice does not excuse this one.
+    long nextDeath = following.stream().mapToLong(LaterDeath::sequence).min().orElse(NOW);
+    if (round.subjects().isEmpty()) {
+      return deadlines.apply(ofCase(step, following), Optional.empty(), nextDeath).of(status);
+    }
+    // A second notice counts from its own dates, so a limit from the referral binds only the first.
+    boolean ownDatesOnly = repeated && !datesCountedFrom(step).isEmpty();
+    List<List<StepDeadline>> each = new ArrayList<>();
+    for (String subject : round.subjects()) {
+      Facts now = index.deaths().subjectsBefore(NOW).getOrDefault(subject, index.facts());
+      Facts own =
+          following.stream()
+              .filter(death -> death.subject().equals(subject))
+              .findFirst()
+              .map(death -> restored(now, death, newDates(step, now, death.before())))
+              .orElse(now);
+      Optional<DeathAnchor> anchor =
+          Optional.ofNullable(round.deaths().get(subject))
+              .map(
+                  death ->
+                      new DeathAnchor(
+                          death.known(), death.sequence(), newDates(step, own, death.before())));
+      each.add(
+          deadlines.apply(own, anchor, nextDeath).of(status).stream()
+              .filter(due -> !(ownDatesOnly && countsOnlyFromReferral(step, due)))
+              .toList());
+    }
+    return Collections.min(each, Comparator.comparing(SubjectDuties::soonest));
+  }
+
+  private static Instant soonest(List<StepDeadline> due) {
+    return due.stream()
+        .flatMap(deadline -> deadline.dueBefore().stream())
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
+  }
+
+  /** Returns the case's facts without these deaths, or the dates that were given for them. */
+  private Facts ofCase(Step step, List<LaterDeath> deaths) {
+    Facts now = index.facts();
+    if (deaths.isEmpty()) {
+      return now;
+    }
+    Facts then =
+        index.factsBefore(deaths.stream().mapToLong(LaterDeath::sequence).min().orElseThrow());
+    return then.with(
+        dates(step)
+            .distinct()
+            .filter(date -> !isNewDate(date, now, then))
+            .collect(Collectors.toMap(date -> date, now::of)));
+  }
+
+  /** Returns a subject's facts with their death, and these dates, as they were before it. */
+  private static Facts restored(Facts own, LaterDeath death, Set<String> dates) {
+    return own.with(
+        Stream.concat(own.idsOf(Meaning.SUBJECT_DIED), dates.stream())
+            .collect(Collectors.toMap(id -> id, death.before()::of)));
+  }
+
+  private Set<String> newDates(Step step, Facts now, Facts then) {
+    return dates(step).filter(date -> isNewDate(date, now, then)).collect(Collectors.toSet());
+  }
+
+  /** Whether a date was given for a death. One before the referral only corrects the incident's. */
+  private boolean isNewDate(String date, Facts now, Facts then) {
+    boolean ofDeath = now.meanings().of(date) == Meaning.SUBJECT_DEATH;
+    return now.of(date)
+        .moment()
+        .filter(
+            when ->
+                ofDeath
+                    || (!now.of(date).equals(then.of(date))
+                        && !when.day().isBefore(review.opening().happened().day())))
+        .isPresent();
+  }
+
+  private static Stream<String> dates(Step step) {
+    return Stream.concat(datesCountedFrom(step).stream(), doneOn(step).stream());
+  }
+
+  private static Optional<String> doneOn(Step step) {
+    return step instanceof Step.Obligation duty ? duty.doneOn() : Optional.empty();
+  }
+
+  private boolean isRaisedByDeath(Step step) {
+    return isAlwaysOwed(step) || (isNotice(step) && dependsOnDeath(step));
   }
 
   private static boolean countsOnlyFromReferral(Step step, StepDeadline due) {
@@ -92,66 +326,10 @@ record SubjectDuties(
         && anchors.stream().allMatch(DeadlineAnchor.Referral.class::isInstance);
   }
 
-  /** Returns the entry that recorded the death, if the notice was given while they were alive. */
-  private Optional<KnownEntry> firstSubjectsLaterDeath(Step step) {
-    if (!index.saysDied() || (!isAlwaysOwed(step) && !(isNotice(step) && dependsOnDeath(step)))) {
-      return Optional.empty();
-    }
-    Facts now = index.facts();
-    return firstNotice(step)
-        .flatMap(
-            notice ->
-                now.idsOf(Meaning.SUBJECT_DIED)
-                    .filter(fact -> now.meanings().isYes(fact, now.of(fact)))
-                    .filter(fact -> now.meanings().isNo(fact, index.factsAt(notice).of(fact)))
-                    .flatMap(fact -> index.firstToSet(fact, notice).stream())
-                    .min(Comparator.comparing(KnownEntry::sequence)));
-  }
-
-  private Optional<Long> firstNotice(Step step) {
-    return isGivenAtReferral(step)
-        ? Optional.of(review.opening().sequence())
-        : records(step).stream().findFirst();
-  }
-
   private boolean dependsOnDeath(Step step) {
     return step.guard().onlyWhen().stream()
         .flatMap(Criterion::factIds)
         .anyMatch(fact -> index.facts().meanings().of(fact) == Meaning.SUBJECT_DIED);
-  }
-
-  /** Returns the subjects for whom a step is outstanding or, if none, for whom it was last done. */
-  List<String> about(Step step) {
-    if (isAlwaysOwed(step)) {
-      return aboutLaterDeaths(step);
-    }
-    if (!isAboutPeople(step)) {
-      return List.of();
-    }
-    List<Long> records = records(step);
-    if (records.isEmpty()) {
-      return meeting(step, index.facts());
-    }
-    if (isOwedAgain(step)) {
-      return since(step, records.get(records.size() - 1), index.facts());
-    }
-    Facts then = index.factsAt(records.get(records.size() - 1));
-    return records.size() == 1
-        ? meeting(step, then)
-        : since(step, records.get(records.size() - 2), then);
-  }
-
-  /** Whether a notice that has been given does not cover everyone whom it now concerns. */
-  boolean isOwedAgain(Step step) {
-    if (isAlwaysOwed(step)) {
-      return notices(step).stream().limit(1).anyMatch(latest -> !diedSince(step, latest).isEmpty());
-    }
-    if (!isAboutPeople(step) || !isNotice(step)) {
-      return false;
-    }
-    List<Long> records = records(step);
-    return !records.isEmpty()
-        && !since(step, records.get(records.size() - 1), index.facts()).isEmpty();
   }
 
   /**
@@ -179,50 +357,6 @@ record SubjectDuties(
     return step instanceof Step.Obligation duty && duty.doneOn().isPresent() && isNotice(step);
   }
 
-  /** Returns the entries that record a notice, latest first. The referral may be one. */
-  private List<Long> notices(Step step) {
-    return Stream.concat(records(step).stream(), firstNotice(step).stream())
-        .distinct()
-        .sorted(Comparator.reverseOrder())
-        .toList();
-  }
-
-  private List<String> aboutLaterDeaths(Step step) {
-    return notices(step).stream()
-        .map(notice -> diedSince(step, notice))
-        .filter(subjects -> !subjects.isEmpty())
-        .findFirst()
-        .orElse(List.of());
-  }
-
-  /** Returns those who have died since a notice, unless their facts give a new date for it. */
-  private List<String> diedSince(Step step, long notice) {
-    Optional<String> givenOn = ((Step.Obligation) step).doneOn();
-    List<String> died = new ArrayList<>();
-    index
-        .facts()
-        .bySubject()
-        .forEach(
-            (subject, now) -> {
-              Facts then =
-                  index
-                      .factsAt(Math.max(notice, index.subjectSince(subject)))
-                      .bySubject()
-                      .getOrDefault(subject, now);
-              boolean givenAgain =
-                  givenOn
-                      .filter(
-                          date ->
-                              now.of(date).moment().isPresent()
-                                  && !now.of(date).equals(then.of(date)))
-                      .isPresent();
-              if (Family.saysDied(now) && !Family.saysDied(then) && !givenAgain) {
-                died.add(subject);
-              }
-            });
-    return died;
-  }
-
   private static boolean isAboutPeople(Step step) {
     return step.guard()
         .onlyWhen()
@@ -238,34 +372,31 @@ record SubjectDuties(
         && (review.isOfCase() || !duty.recipientNames().isEmpty());
   }
 
-  private List<Long> records(Step step) {
-    return review.of(step.id()).stream()
-        .filter(known -> known.event() instanceof ProgressEvent.StepDone)
-        .map(KnownEntry::sequence)
+  /** Returns the entries that record a step, in order. The referral may be one. */
+  private List<KnownEntry> records(Step step) {
+    return Stream.concat(
+            Stream.of(review.opening()).filter(referral -> isGivenAtReferral(step)),
+            review.of(step.id()).stream()
+                .filter(known -> known.event() instanceof ProgressEvent.StepDone))
+        .sorted(Comparator.comparingLong(KnownEntry::sequence))
         .toList();
   }
 
-  /** A death is a new event, even for a person whose serious harm was notified. */
-  private List<String> since(Step step, long recorded, Facts later) {
-    Facts then = index.factsAt(recorded);
-    List<String> covered = new ArrayList<>(meeting(step, then));
-    if (covered.isEmpty()) {
-      covered.add(Family.SUBJECT);
-    } else if (dependsOnDeath(step)) {
-      covered.removeIf(subject -> hasDied(subject, later) && !hasDied(subject, then));
-    }
-    return meeting(step, later).stream().filter(subject -> !covered.contains(subject)).toList();
+  private Facts factsOf(String subject, long before) {
+    return index.deaths().subjectsBefore(before).getOrDefault(subject, Facts.none());
   }
 
-  private static boolean hasDied(String subject, Facts facts) {
-    return Family.saysDied(facts.bySubject().getOrDefault(subject, Facts.none()));
-  }
-
-  private List<String> meeting(Step step, Facts facts) {
-    Criterion condition = step.guard().onlyWhen().orElseThrow();
-    return facts.bySubject().entrySet().stream()
-        .filter(subject -> evaluator.apply(condition, subject.getValue()).answer() == Answer.YES)
+  /** Returns the subjects for whom a step's condition had this answer before an entry. */
+  private List<String> answering(Answer wanted, Step step, long before) {
+    return index.deaths().subjectsBefore(before).entrySet().stream()
+        .filter(subject -> answer(step, subject.getValue()) == wanted)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  private Answer answer(Step step, Facts own) {
+    return isAlwaysOwed(step)
+        ? Answer.YES
+        : evaluator.apply(step.guard().onlyWhen().orElseThrow(), own).answer();
   }
 }

@@ -19,7 +19,8 @@ import org.candour.domain.time.WindowCalculation;
 import org.candour.domain.time.WorkingCalendar;
 
 /** Calculates the deadlines of one review from the events that have occurred. */
-record TimeLimitCalculator(WorkingCalendar calendar, AnchorResolver anchors) {
+record TimeLimitCalculator(
+    WorkingCalendar calendar, AnchorResolver anchors, Optional<DeathAnchor> death) {
 
   /** The time of an anchor event, and the sequence number of its entry. */
   record Anchored(EventTime when, long sequence) {}
@@ -47,7 +48,7 @@ record TimeLimitCalculator(WorkingCalendar calendar, AnchorResolver anchors) {
 
   /** Returns the calculator for an agency that was asked at this time, or has yet to be. */
   TimeLimitCalculator withRequest(Optional<Anchored> asked) {
-    return new TimeLimitCalculator(calendar, anchors.withRequest(asked));
+    return new TimeLimitCalculator(calendar, anchors.withRequest(asked), death);
   }
 
   CalculatedLimit calculate(TimeLimit limit, Optional<LocalDate> set) {
@@ -82,7 +83,7 @@ record TimeLimitCalculator(WorkingCalendar calendar, AnchorResolver anchors) {
 
   private CalculatedLimit others(TimeLimitShape shape, Optional<LocalDate> set) {
     if (shape instanceof TimeLimitShape.Ahead ahead) {
-      return within(
+      return fromAnchor(
           new TimeLimitShape.Within(new BackwardLimit(ahead.gap().gap()), ahead.anchor()));
     }
     if (shape instanceof TimeLimitShape.NotNear near) {
@@ -137,6 +138,23 @@ record TimeLimitCalculator(WorkingCalendar calendar, AnchorResolver anchors) {
   }
 
   private CalculatedLimit within(TimeLimitShape.Within within) {
+    Optional<Anchored> known = insteadOf(within.anchor());
+    if (known.isEmpty()) {
+      return fromAnchor(within);
+    }
+    DeadlineCalculation closes = within.limit().from(known.get().when(), calendar);
+    return new CalculatedLimit(
+        Optional.empty(),
+        Optional.of(closes),
+        closes.displayText() + ". Counted from: " + DeathAnchor.NAME + ".",
+        known.get().sequence());
+  }
+
+  private Optional<Anchored> insteadOf(DeadlineAnchor anchor) {
+    return death.flatMap(known -> known.replacing(anchor, anchors.apply(anchor)));
+  }
+
+  private CalculatedLimit fromAnchor(TimeLimitShape.Within within) {
     return anchors
         .apply(within.anchor())
         .map(
@@ -154,13 +172,14 @@ record TimeLimitCalculator(WorkingCalendar calendar, AnchorResolver anchors) {
   }
 
   private CalculatedLimit between(TimeLimitShape.Between between) {
-    return anchors
-        .apply(between.anchor())
+    Optional<Anchored> known = insteadOf(between.anchor());
+    String from = known.isPresent() ? DeathAnchor.NAME : between.anchor().name();
+    return known
+        .or(() -> anchors.apply(between.anchor()))
         .map(
             at -> {
               WindowCalculation window = between.window().from(at.when(), calendar);
-              String message =
-                  window.explain() + ". Counted from: " + between.anchor().name() + ".";
+              String message = window.explain() + ". Counted from: " + from + ".";
               return new CalculatedLimit(
                   Optional.of(window.opens()),
                   Optional.of(window.closes()),

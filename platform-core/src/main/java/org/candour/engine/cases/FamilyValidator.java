@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.FamilyEvent;
@@ -14,6 +15,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -59,12 +61,24 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
       }
     } else if (!added && event.answers().isEmpty()) {
       refuse("details", "Enter at least one detail to change.");
+    } else if (isDeathOfFirstSubject(event)) {
+      Deaths.DETAILS.forEach(
+          field ->
+              result.addViolation(
+                  field.validate(event.answers().getOrDefault(field.id(), new Value.NotKnown()))));
+      validateDates(family.after(event).member(event.member()).orElseThrow());
     } else if (hasValidAnswers(event) && !event.member().equals(Family.SUBJECT)) {
       Family changed = family.after(event);
       FamilyMember relative = changed.member(event.member()).orElseThrow();
       validateRelationships(relative, changed);
       validateDates(relative);
     }
+  }
+
+  private boolean isDeathOfFirstSubject(FamilyEvent event) {
+    return event.member().equals(Facts.FIRST_SUBJECT)
+        && event.answers().keySet().equals(Deaths.WITHDRAWAL.keySet())
+        && DeathEntries.agreesWithFacts(event, context);
   }
 
   private boolean hasValidAnswers(FamilyEvent event) {

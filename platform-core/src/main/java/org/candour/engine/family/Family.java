@@ -132,7 +132,10 @@ public record Family(
           new Value.Text(String.join("; ", names.subList(1, names.size()))));
     }
     facts.dateOf(Meaning.SUBJECT_BIRTH).ifPresent(born -> known.put(FamilyFields.BORN, born));
-    known.put(FamilyFields.DIED_ON, dateOfDeath(facts));
+    facts.dateOf(Meaning.SUBJECT_DEATH).ifPresent(day -> known.put(FamilyFields.DIED_ON, day));
+    if (Deaths.saysAlive(facts) && subject.hasDied()) {
+      known.putAll(Deaths.WITHDRAWAL);
+    }
     if (saysDied(facts)) {
       known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
     }

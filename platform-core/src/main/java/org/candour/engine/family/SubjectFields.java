@@ -121,6 +121,7 @@ public record SubjectFields(Framework framework) {
         member.diedOn().ifPresent(day -> own.put(fact.id(), day));
       } else if (member.hasDied()
           && fact.meaning() == Meaning.SUBJECT_DIED
+          && isAskedIn(ofCase, fact)
           && fact.yesAnswers().size() == 1) {
         own.put(fact.id(), fact.yesAnswers().get(0));
       }
@@ -134,6 +135,16 @@ public record SubjectFields(Framework framework) {
       }
     }
     return Map.copyOf(own);
+  }
+
+  /** A policy may ask whether a child died, and separately whether an adult did. */
+  private static boolean isAskedIn(Facts ofCase, Field fact) {
+    List<String> answered =
+        ofCase
+            .idsOf(fact.meaning())
+            .filter(id -> !(ofCase.of(id) instanceof Value.NotKnown))
+            .toList();
+    return answered.isEmpty() || answered.contains(fact.id());
   }
 
   /** Explains why none of these types of review accepts a person; empty if one does. */

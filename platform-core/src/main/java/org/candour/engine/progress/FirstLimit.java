@@ -59,6 +59,7 @@ public record FirstLimit(
     MeasuredSteps measured = PathwayOutline.of(review.type()).measured();
     List<StepStatus> steps =
         review.statusesOf(measured.steps()).stream()
+            .map(StepStatus::firstOccurrence)
             .filter(
                 step ->
                     measured.allNeeded() || binding(step).anyMatch(due -> due.day().isPresent()))

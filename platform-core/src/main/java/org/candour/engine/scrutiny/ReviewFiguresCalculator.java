@@ -3,6 +3,7 @@ package org.candour.engine.scrutiny;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -94,7 +95,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         review.opened().day(),
         daysToStages(review),
         decidedConcepts(review),
-        count(review.due(), d -> !d.target() && d.state() == StepDeadline.State.MET),
+        count(deadlinesOf(review), d -> !d.target() && d.state() == StepDeadline.State.MET),
         Map.of(
             Concern.LATE,
             passedOn(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
@@ -110,6 +111,13 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
             days(entries, k -> k.isActive() && k.event() instanceof Extended),
             Concern.UNANSWERED,
             Collections.nCopies(countUnanswered(review, challenges), review.opened().day())));
+  }
+
+  /** A notice that is owed again still counts as it was first given. */
+  private static List<StepDeadline> deadlinesOf(ReviewStatus review) {
+    List<StepDeadline> all = new ArrayList<>(review.due());
+    review.steps().forEach(step -> step.earlier().forEach(notice -> all.addAll(notice.due())));
+    return all;
   }
 
   /** A decision that the scrutineer sent back is already among the challenges. */
@@ -175,7 +183,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
    * Returns the first day on which each binding deadline in these states is known to have passed.
    */
   private static List<LocalDate> passedOn(ReviewStatus review, Set<StepDeadline.State> states) {
-    return review.due().stream()
+    return deadlinesOf(review).stream()
         .filter(due -> !due.target() && states.contains(due.state()))
         .flatMap(
             due ->

@@ -37,6 +37,8 @@ import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.Deaths;
+import org.candour.engine.family.Family;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.validation.Journal;
 
@@ -85,6 +87,12 @@ public record CaseEntryFormatter(
   }
 
   private EntryText text(JournalEntry entry) {
+    if (entry.event() instanceof FamilyEvent event
+        && DeathEntryFormatter.describes(event)
+        && (Deaths.isRecordedBy(event) || Deaths.isWithdrawnBy(event))) {
+      return DeathEntryFormatter.text(
+          event, Family.includingRemoved(history).withFacts(assessment.facts(), framework));
+    }
     if (entry.event() instanceof ContactEvent contact) {
       return new ContactEntryFormatter(names(frameworkOf(entry)), Journal.of(history))
           .text(contact);
@@ -141,6 +149,9 @@ public record CaseEntryFormatter(
 
   /** Returns the fields that an entry answers, in the order they were asked. */
   public List<Field> fields(JournalEntry entry) {
+    if (DeathEntryFormatter.describes(entry.event())) {
+      return DeathEntryFormatter.fields(entry.event());
+    }
     if (entry.event() instanceof FamilyEvent event
         && !(event instanceof FamilyEvent.SubjectRecorded)) {
       return FamilyEntryFormatter.fields(event, history);

@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.links.LinkedCase;
 import org.candour.web.common.OptionCard;
 
@@ -22,6 +23,13 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
               "Change case details",
               "Correct or add to the details given in the referral.",
               base + "/facts"));
+    }
+    if (live && FamilyPermissions.canChange(view)) {
+      options.add(
+          new OptionCard(
+              "Record a death",
+              "Record that a subject has died, or withdraw a death recorded by mistake.",
+              base + "/death"));
     }
     if (view.accessManagement().canManage()) {
       options.add(

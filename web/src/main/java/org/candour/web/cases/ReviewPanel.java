@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
@@ -78,7 +79,7 @@ public record ReviewPanel(
         new Origin(basis(review, view), review.opened().displayText(), agency),
         view.reads(review.review()),
         steps(review, view),
-        finished(review, now),
+        finished(review, view, now),
         review.stepsAsDrawn().stream()
             .filter(StepStatus::overtaken)
             .map(s -> s.step().taskName())
@@ -172,13 +173,14 @@ public record ReviewPanel(
                         .noneMatch(other -> other.type().referral().facts().contains(fact)));
   }
 
-  private static List<Finished> finished(ReviewStatus review, Instant now) {
+  private static List<Finished> finished(ReviewStatus review, CaseView view, Instant now) {
     return review.stepsAsDrawn().stream()
+        .flatMap(StepStatus::occurrences)
         .filter(s -> s.state() == StepStatus.State.MET)
         .map(
             s ->
                 new Finished(
-                    s.step().doneName(),
+                    s.step().doneName() + SubjectView.about(s, view).map(". "::concat).orElse(""),
                     s.outcomeLabel().filter(label -> !label.equals("Done")).orElse(""),
                     s.history()
                         .silence()

@@ -30,6 +30,10 @@ public enum FlashMessage {
   RESPONSE_RECORDED("Your response has been recorded. The group has not decided yet."),
   NOT_COUNTED(
       "This is saved in the history, but it does not complete the task because it broke a rule. The history says which. Record it again once that is put right."),
+  DEATH_RECORDED(
+      "The death has been recorded, and open requests now show it. Check the tasks for any notice that is due."),
+  DEATH_WITHDRAWN(
+      "The record of the death has been withdrawn. Tell anyone who was notified. If another subject died, record their death now."),
   MATTER_OPENED("It has been added to the register."),
   AUDIT_QUESTIONS("The questions have been saved."),
   AUDIT_SUBJECT("The subject has been saved."),

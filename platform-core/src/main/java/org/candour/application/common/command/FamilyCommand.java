@@ -1,6 +1,7 @@
 package org.candour.application.common.command;
 
 import java.util.Map;
+import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
@@ -30,4 +31,19 @@ public sealed interface FamilyCommand extends CaseCommand {
   @Stored("WithdrawSubject")
   @CommandLabel("Withdraw a further subject")
   record WithdrawSubject(String member) implements FamilyCommand {}
+
+  /**
+   * Records a subject's death. The command is dated when the death became known.
+   *
+   * @param kind the policy's coded answer, if several mean a death
+   */
+  @Stored("RecordDeath")
+  @CommandLabel("Record a death")
+  record RecordDeath(String member, Optional<Value> diedOn, Optional<String> kind)
+      implements FamilyCommand {}
+
+  /** Corrects the record: this subject has not died. */
+  @Stored("WithdrawDeath")
+  @CommandLabel("Withdraw the record of a death")
+  record WithdrawDeath(String member) implements FamilyCommand {}
 }

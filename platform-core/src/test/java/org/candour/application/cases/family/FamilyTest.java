@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.RequestedReturnsFixture.done;
 import static org.candour.application.cases.family.Families.details;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
@@ -22,6 +24,8 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Sex;
@@ -72,6 +76,40 @@ class FamilyTest {
           .lists()
           .referredBefore(user, new Facts(details("name=" + subject)), List.of(details(relative)));
     }
+  }
+
+  @Test
+  void a_death_is_recorded_as_of_when_it_became_known_and_can_be_withdrawn(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    CaseService cases = scenario.fixture().casework().cases();
+    String reference = scenario.referred().reference();
+    LocalDate yesterday = LondonTime.dayOf(scenario.referred().assessment().about()).minusDays(1);
+    Optional<Value> date = Optional.of(new Value.Moment(new OnDate(yesterday)));
+    CaseCommand death = new FamilyCommand.RecordDeath("subject", date, Optional.empty());
+    CaseCommand withdrawal = new FamilyCommand.WithdrawDeath("subject");
+    CommandOptions tooEarly = CommandOptions.now().reportedAt(new OnDate(yesterday.minusDays(1)));
+
+    assertThat(
+            List.of(
+                death,
+                withdrawal,
+                new FamilyCommand.RecordDeath("relative-1", Optional.empty(), Optional.empty())))
+        .allMatch(
+            command ->
+                cases.execute(scenario.user(), reference, command, tooEarly)
+                    instanceof Outcome.Refused);
+    CaseView view =
+        done(
+            cases.execute(
+                scenario.user(),
+                reference,
+                death,
+                CommandOptions.now().reportedAt(new OnDate(yesterday))));
+    assertThat(view.family().subjects().get(0).diedOn()).isEqualTo(date);
+    CaseView corrected = scenario.execute(withdrawal);
+    assertThat(corrected.family().subjects()).noneMatch(FamilyMember::hasDied);
+    assertThat(corrected.history().stream().map(corrected.formatter()::title))
+        .containsSubsequence("Death recorded", "Record of death withdrawn");
   }
 
   @Test

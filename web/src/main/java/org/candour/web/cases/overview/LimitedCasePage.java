@@ -153,7 +153,8 @@ public record LimitedCasePage(
     boolean several = view.family().subjects().size() > 1;
     String role =
         several
-            ? "A subject of the review" + each.harm().map(". "::concat).orElse("")
+            ? "A subject of the review"
+                + each.harm().filter(harm -> !each.member().hasDied()).map(". "::concat).orElse("")
             : "The subject of the review";
     String otherNames =
         subject.names().stream()
@@ -165,7 +166,11 @@ public record LimitedCasePage(
     return subject.names().stream()
         .findFirst()
         .or(() -> Optional.of(each.name()).filter(name -> several))
-        .map(name -> new Person(name, born, role + otherNames + address));
+        .map(name -> new Person(name, born, role + death(each.member()) + otherNames + address));
+  }
+
+  private static String death(FamilyMember member) {
+    return member.hasDied() ? ". Has died" : "";
   }
 
   private static boolean isChild(FamilyMember member, LocalDate today) {
@@ -185,6 +190,7 @@ public record LimitedCasePage(
             .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
             .orElse(""),
         family.relationshipOf(member)
+            + death(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")
             + member.address().map(address -> ". " + address).orElse(""));
   }

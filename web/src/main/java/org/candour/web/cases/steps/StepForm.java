@@ -28,6 +28,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.Handover;
 import org.candour.engine.meetings.HandoverContent;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NoticeText;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -138,7 +139,8 @@ final class StepForm {
 
   private StepPage.Briefing briefing() {
     Step step = stepStatus.step();
-    List<String> notes = new ArrayList<>(step.labels().guidance());
+    List<String> notes = new ArrayList<>(NoticeText.briefing(stepStatus, view));
+    notes.addAll(step.labels().guidance());
     notes.addAll(StepCosts.of(view, target.review(), step));
     List<String> told =
         Handover.bodies(reviewStatus.type(), step).stream().map(Owner::displayText).toList();

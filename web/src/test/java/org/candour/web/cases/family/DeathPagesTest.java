@@ -1,0 +1,136 @@
+package org.candour.web.cases.family;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.cases.DeathEntries;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.NoticeText;
+import org.candour.web.cases.overview.LimitedCasePage;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class DeathPagesTest {
+  private static final String TWIN = "relative-1";
+
+  static Stream<CasePageFixture> cases() {
+    return CasePageFixture.all();
+  }
+
+  private static DeathEntries entries(CasePageFixture fixture) {
+    CaseView view = fixture.view();
+    return new DeathEntries(view.framework(), view.assessment(), view.history());
+  }
+
+  private static void record(CasePageFixture fixture, String member) {
+    FamilyCommand.RecordDeath death =
+        DeathController.command(
+            TestPageRenderer.formData("member", member).with("died-on", LocalDate.of(2026, 3, 12)));
+    fixture.with(
+        entries(fixture).record(member, death.diedOn(), death.kind()).toArray(JournalEvent[]::new));
+  }
+
+  private static CasePageFixture twins(String partnership, String step) {
+    Map<String, Value> alive =
+        Map.of(
+            "died",
+            new Value.YesNo(false),
+            "seriously-harmed",
+            new Value.YesNo(true),
+            "looked-after",
+            new Value.YesNo(true));
+    return CasePageFixture.withStep(partnership, step)
+        .referredWith(
+            new Facts(alive).with(Map.of("child-name", new Value.Text("Mila Reed"))).values())
+        .with(
+            new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))),
+            new FamilyEvent.SubjectRecorded(TWIN, alive));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void a_death_can_be_withdrawn_and_recorded_in_every_review(CasePageFixture fixture) {
+    fixture.with(entries(fixture).withdraw("subject").toArray(JournalEvent[]::new));
+    assertThat(SubjectView.all(fixture.view()).get(0).member().hasDied()).isFalse();
+
+    record(fixture, "subject");
+    SubjectView subject = SubjectView.all(fixture.view()).get(0);
+    assertThat(subject.member().diedOn().map(Value::displayText)).contains("12 March 2026");
+    assertThat(subject.facts().isYes(Meaning.SUBJECT_DIED)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"subject,Mila Reed", "relative-1,Jonah Reed"})
+  void the_history_the_notice_and_an_open_request_say_who_died(String member, String name) {
+    CasePageFixture fixture = twins("kent", "agency-summaries");
+    PersonId contact =
+        fixture
+            .advance()
+            .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("education")))
+            .contactFor("education");
+    fixture.declare(contact);
+    int entry = fixture.view().history().size();
+    record(fixture, member);
+    CaseView view = fixture.view();
+
+    assertThat(view.formatter().of(view.history().get(entry)).sentences())
+        .containsExactly(name + " died.");
+    assertThat(
+            String.join(
+                " ",
+                NoticeText.briefing(
+                    view.assessment().reviews().get(0).step("national-notification").orElseThrow(),
+                    view)))
+        .startsWith(
+            "About the death of "
+                + name
+                + " on 12 March 2026, which became known on 16 March 2026. An earlier notice was given on ");
+    assertThat(
+            LimitedCasePage.of(fixture.seenBy(contact), List.of(), Optional.empty())
+                .about()
+                .people())
+        .filteredOn(person -> person.description().contains("Has died"))
+        .extracting(LimitedCasePage.Person::name)
+        .containsExactly(name);
+    assertThat(TestPageRenderer.html(DeathController.withdrawalFlow(view).show()))
+        .containsOnlyOnce("(died 12 March 2026)");
+  }
+
+  @Test
+  void a_childs_death_is_not_also_an_adults() {
+    CasePageFixture fixture = twins("dudley", "national-notification").notKnowing("adult-died");
+    record(fixture, TWIN);
+
+    Facts twin = SubjectView.all(fixture.view()).get(1).facts();
+    assertThat(twin.of("died")).isEqualTo(new Value.YesNo(true));
+    assertThat(twin.of("adult-died")).isEqualTo(new Value.NotKnown());
+  }
+
+  @Test
+  void the_form_asks_who_and_keeps_what_was_typed() {
+    assertThat(
+            TestPageRenderer.submitted(
+                DeathController.flow(twins("kent", "agency-summaries").view()),
+                FormData.empty().with("died-on", LocalDate.of(2026, 3, 12))))
+        .contains("Select a person", "Jonah Reed", "value=\"12\"");
+  }
+}
