@@ -697,6 +697,7 @@ components:
             - draft-commented
             - comment-answered
             - report-redirected
+            - report-text-checked
             - report-returned
             - challenge-answered
             - agreed

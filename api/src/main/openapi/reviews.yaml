@@ -574,6 +574,7 @@ components:
       oneOf:
         - $ref: "#/components/schemas/SaveReportSection"
         - $ref: "#/components/schemas/RedraftReportSection"
+        - $ref: "#/components/schemas/CheckReportText"
         - $ref: "#/components/schemas/SubmitReport"
         - $ref: "#/components/schemas/RedirectReport"
         - $ref: "#/components/schemas/SignOffReport"
@@ -583,6 +584,7 @@ components:
         mapping:
           save-section: "#/components/schemas/SaveReportSection"
           redraft-section: "#/components/schemas/RedraftReportSection"
+          check-text: "#/components/schemas/CheckReportText"
           submit-report: "#/components/schemas/SubmitReport"
           redirect-report: "#/components/schemas/RedirectReport"
           sign-off-report: "#/components/schemas/SignOffReport"
@@ -610,9 +612,18 @@ components:
         do: { type: string, enum: [redraft-section] }
         section: { type: string, maxLength: 200 }
         revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
+    CheckReportText:
+      type: object
+      description: Confirms that the text of these sections is still true. If the report is `outdated`, submit it again first.
+      required: [do, sections, recordVersion]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [check-text] }
+        sections: { type: array, items: { type: string }, description: "Some or all of `uncheckedSections`." }
+        recordVersion: { type: integer, format: int64, minimum: 1, description: "The `recordVersion` that was read. The check is refused if the facts or a source have changed since." }
     SubmitReport:
       type: object
-      description: Sends the report for sign-off. The decision must be final. No required section may be empty, and no challenge unanswered.
+      description: Sends the report for sign-off. The decision must be final. No required section may be empty, no text unchecked and no challenge unanswered.
       required: [do]
       additionalProperties: false
       properties:
@@ -655,6 +666,8 @@ components:
         sources: { description: "The passages that can be quoted. Empty unless the caller can edit it." }
         recommendations: { description: "The recommendations in its text that are not yet actions." }
         coveredQuestions: { description: "Once it is signed off, the questions of the sending step that it answers with yes." }
+        uncheckedSections: { description: "The sections that need `check-text` before sign-off. API versions before 2026-12-31 are flagged instead of refused." }
+        recordVersion: { description: "Identifies the state of the case record, for `check-text`." }
     ReviewReportGap:
       x-record: org.candour.api.reviews.reports.ReportResponse$GapResponse
       properties:

@@ -92,16 +92,16 @@ class CaseEntryDescriptionsTest {
       6 Meeting booked: What happens next | Review Panel, 1 April 2026.
       7 Date set: What happens next | 1 April 2026.
       8 Deadline extended: Return what you hold | Now due by the end of 1 April 2026.
-      9 Disagreement recorded: What happens next | Review Panel, with Chief inspector. 0 for, 1 \
-      against, 0 abstained. 1 withdrew because of a conflict of interest.
+      9 Disagreement recorded: What happens next | Review Panel, with Chief inspector. 1 disagreed. \
+      1 withdrew because of a conflict of interest.
       10 Disagreement escalated: What happens next | Escalated to the Chief Executive. Review \
-      Panel, with Chief inspector. 0 for, 1 against, 0 abstained. 1 withdrew because of \
+      Panel, with Chief inspector. 1 disagreed. 1 withdrew because of \
       a conflict of interest.
-      11 Disagreement settled: Learning exercise | Review Panel, with Chief inspector. 0 \
-      for, 1 against, 0 abstained. 1 withdrew because of a conflict of interest. \
+      11 Disagreement settled: Learning exercise | Review Panel, with Chief inspector. 1 disagreed. \
+      1 withdrew because of a conflict of interest. \
       Adopts the report in entry 7.
-      12 Decision recorded: Learning exercise | Review Panel, with Chief inspector. 0 for, 1 \
-      against, 0 abstained. 1 withdrew because of a conflict of interest.
+      12 Decision recorded: Learning exercise | Review Panel, with Chief inspector. 1 disagreed. \
+      1 withdrew because of a conflict of interest.
       13 Scrutineer's answer: Agrees
       14 Attendance corrected at the Review Panel
       15 Entry 2 corrected | Corrected: The child died.
@@ -213,6 +213,7 @@ class CaseEntryDescriptionsTest {
       117 Further subject withdrawn | Sam Reed (father).
       118 Meeting pack sent: What happens next
       119 Return uploaded | Northshire Police: the file in entry 4.
+      120 Report checked: analysis
       """;
 
   private static List<JournalEvent> events() {
@@ -386,7 +387,8 @@ class CaseEntryDescriptionsTest {
         new FamilyEvent.SubjectRecorded("relative-1", Map.of()),
         new FamilyEvent.SubjectWithdrawn("relative-1"),
         new ProgressEvent.PackSent("r1", "what-next", "m1"),
-        new ReturnEvent.ReturnUploaded("r1", "returns", "police", 4, Map.of()));
+        new ReturnEvent.ReturnUploaded("r1", "returns", "police", 4, Map.of()),
+        new ReportEvent.ReportTextChecked("r1", List.of("analysis"), 7));
   }
 
   private static Sitting sitting() {

@@ -49,8 +49,7 @@ class DisagreementTest {
           ready.by(PeopleFixtures.MANAGER).isRefused(decides("review", withOneAgainst()));
 
       assertEquals(
-          List.of("No agreement: Member for icb disagrees. 2 for, 1 against (Member for icb)."),
-          CaseScenario.messages(refused));
+          List.of("No agreement: Member for icb disagrees."), CaseScenario.messages(refused));
       assertEquals(Northshire.DISPUTE, refused.get(0).rule().orElseThrow());
       assertEquals(
           Optional.of("Record the disagreement so that it can be escalated."),

@@ -23,6 +23,7 @@ import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.ReviewStepKey;
@@ -77,6 +78,9 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
       DemoScriptRunner.requireSuccess(
           casework.sharedNotes().add(user, in.reference(), note, CommandOptions.now()));
     } else if (line.has("report section") || line.has("report to")) {
+      if (line.has("report to")) {
+        checkReport(user, in.reference(), line.path("review").asText());
+      }
       DemoScriptRunner.requireSuccess(
           casework
               .reports()
@@ -84,6 +88,15 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     } else {
       files.pack(user, in.meeting(line.path("pack").asText()));
     }
+  }
+
+  private void checkReport(TenantUser user, String reference, String review) {
+    casework
+        .reports()
+        .view(user, reference, review)
+        .flatMap(ReportView::checkOfAllText)
+        .map(check -> casework.reports().execute(user, reference, check, CommandOptions.now()))
+        .ifPresent(DemoScriptRunner::requireSuccess);
   }
 
   private static ReportCommand reportCommand(ObjectNode line) {

@@ -46,6 +46,12 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.CsrfField;
+import org.candour.web.common.form.FormView;
+import org.candour.web.common.rendering.TemplateRenderer;
+import org.candour.web.reviews.reports.ReportEditorPage;
+import org.candour.web.reviews.reports.ReportPage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -97,7 +103,15 @@ class TemplateReportTest {
     decide(manager, chair.person(), reference);
 
     ReportView draft = casework.reports().view(manager, reference, REVIEW).orElseThrow();
-    assertThat(draft.missingSections())
+    String copied = draft.unchecked().sections().get(0);
+    assertThat(render("editor.vm", draft, ReportEditorPage.of(draft, copied)))
+        .contains("Copied text not checked", "Save and mark as checked");
+    assertThat(render("report.vm", draft, ReportPage.of(draft, FormView.empty())))
+        .contains(
+            "name=\"checked\" value=\"" + copied,
+            "name=\"record-version\" value=\"" + draft.unchecked().recordVersion());
+
+    assertThat(execute(manager, reference, draft.checkOfAllText().orElseThrow()).missingSections())
         .extracting(ReportSection::id)
         .containsExactly("national-review");
     execute(
@@ -118,6 +132,21 @@ class TemplateReportTest {
     assertThat(paper.toString())
         .contains("Nia Alder", "NP-123", "She was injured.", "Signed off by Pat Lowe");
     report(manager, reference, step("outcome-sent", Map.of()));
+  }
+
+  private static String render(String template, ReportView report, Object view) {
+    return new TemplateRenderer()
+        .render(
+            "reports/" + template,
+            Map.of(
+                "page",
+                CaseHeader.subpage(report.caseView(), "Report"),
+                "view",
+                view,
+                "form",
+                FormView.empty(),
+                "csrf",
+                new CsrfField("csrf", "token")));
   }
 
   private static TenantUser open(String template) {

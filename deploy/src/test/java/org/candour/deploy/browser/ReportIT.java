@@ -108,6 +108,11 @@ class ReportIT extends BrowserTest {
           .forEach(box -> box.fill("Written for the report."));
       user.press("Save and go to the next gap");
     }
+    page.navigate(report + "/sections/local-review");
+    user.press("Save and mark as checked");
+    user.assertShows("Text marked as checked");
+    follow(page, "Preview");
+    user.press("Mark these sections as checked");
     user.answer("chair", "jo-stanton");
     user.press("Send for sign-off");
     user.assertShows("Sent to Jo Stanton for sign-off");

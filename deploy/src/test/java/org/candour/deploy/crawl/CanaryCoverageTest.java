@@ -75,6 +75,7 @@ class CanaryCoverageTest {
           "rule",
           "seat",
           "section",
+          "sections",
           "seen",
           "step",
           "template",

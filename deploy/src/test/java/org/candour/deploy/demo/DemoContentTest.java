@@ -330,6 +330,10 @@ class DemoContentTest {
         .contains("Date of birth", "Present safety")
         .anyMatch(label -> label.matches("Date of (death|the incident)"))
         .anyMatch(label -> label.contains("proceedings"));
+    assertThat(sheet)
+        .flatExtracting(FrontSection::lines)
+        .filteredOn(line -> line.label().equals("Present safety"))
+        .allMatch(line -> line.text().matches(".+ \\(Source: .+, \\d+ \\w+ \\d{4}\\)"));
   }
 
   @Test

@@ -15,6 +15,9 @@ record ReportWork(Visit visit) {
 
   String prepare() {
     ReportView report = view();
+    if (report.canCheck()) {
+      report = report.checkOfAllText().map(this::execute).orElse(report);
+    }
     List<ReportSection> sections =
         report.missingSections().isEmpty()
             ? report.sections().subList(0, 1)
@@ -32,16 +35,26 @@ record ReportWork(Visit visit) {
     }
     Optional<PersonId> signer =
         report.signers().stream().min(Comparator.comparing(PersonId::value));
+    if (report.canCheck()) {
+      report.checkOfAllText().ifPresent(this::execute);
+    }
     execute(new ReportCommand.SubmitReport(visit.task().review(), signer));
     return "sent to " + signer.map(PersonId::value).orElse("nobody");
   }
 
   String signOff() {
-    long submission = view().submission().orElseThrow();
+    ReportView report = view();
+    if (report.outdated() && report.canSubmit()) {
+      report =
+          execute(
+              new ReportCommand.SubmitReport(visit.task().review(), Optional.of(report.reader())));
+    }
+    long submission = report.submission().orElseThrow();
     if (visit.plot().setback()) {
       execute(new ReportCommand.ReturnReport(visit.task().review(), submission, Answers.TEXT));
       return "sent back";
     }
+    report.checkOfAllText().ifPresent(this::execute);
     execute(new ReportCommand.SignOffReport(visit.task().review(), submission));
     return "signed";
   }

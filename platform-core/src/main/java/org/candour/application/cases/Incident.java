@@ -21,7 +21,7 @@ public record Incident(Facts facts) {
    *
    * @param question the question that it answers; empty if that asks simply what happened
    */
-  public record Account(String question, String text) {}
+  public record Account(String id, String question, String text) {}
 
   public boolean wasDeath() {
     return facts.isYes(Meaning.SUBJECT_DIED);
@@ -57,6 +57,7 @@ public record Incident(Facts facts) {
         .map(
             field ->
                 new Account(
+                    field.id(),
                     isAccount(field) ? "" : field.label(),
                     field.displayText(answers.of(field.id()))));
   }

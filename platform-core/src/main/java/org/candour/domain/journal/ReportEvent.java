@@ -1,6 +1,7 @@
 package org.candour.domain.journal;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -107,6 +108,20 @@ public sealed interface ReportEvent extends JournalEvent {
 
     public ReportReturned {
       answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * The text of these sections was confirmed to be still true.
+   *
+   * @param recordVersion the sequence number up to which the person had seen the case's record
+   */
+  @Stored("report-text-checked")
+  record ReportTextChecked(String review, List<String> sections, long recordVersion)
+      implements ReportEvent {
+
+    public ReportTextChecked {
+      sections = List.copyOf(sections);
     }
   }
 }

@@ -249,6 +249,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ReportEvent.ReportSectionSaved.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(ReportEvent.ReportSignedOff.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(ReportEvent.ReportSubmitted.class, REVIEW, NO_TEXT, MAY_QUOTE);
+    row(ReportEvent.ReportTextChecked.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(RestoreEvent.DatabaseRestored.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(RetentionEvent.HoldLifted.class, RETENTION_MANAGERS, CONFINED, ORIGINAL);
     row(RetentionEvent.HoldPlaced.class, RETENTION_MANAGERS, CONFINED, ORIGINAL);

@@ -68,13 +68,18 @@ record ReportValidator(
     if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireEditor(signers);
       validateSection(saved, content(review.get()));
+    } else if (event instanceof ReportEvent.ReportTextChecked checked) {
+      requireEditor(signers);
+      validateCheck(checked, review.get(), template.get());
     } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
       requireEditor(signers);
       requireReady(review.get(), template.get());
+      requireCheckedToSubmit(submitted.chair(), review.get(), template.get());
       requireSigner(signers.contains(submitted.chair()));
     } else if (event instanceof ReportEvent.ReportRedirected redirected) {
       requireEditor(signers);
       requireReady(review.get(), template.get());
+      requireCheckedToSubmit(redirected.signer(), review.get(), template.get());
       requireSigner(
           signers.contains(redirected.signer())
               || readership
@@ -88,6 +93,8 @@ record ReportValidator(
     } else if (event instanceof ReportEvent.ReportSignedOff signed) {
       requireReady(review.get(), template.get());
       requireAwaited(event, signed.submission());
+      requireLatestDecision(review.get());
+      requireChecked(review.get(), template.get());
     } else if (event instanceof ReportEvent.ReportReturned returned) {
       requireAwaited(event, returned.submission());
       NarrativeCheck.required(
@@ -131,6 +138,57 @@ record ReportValidator(
                               "answers",
                               "This section does not ask one of the questions that you answered.")
                           .withRemedy("Check its questions, and save it again.")));
+    }
+  }
+
+  private void validateCheck(
+      ReportEvent.ReportTextChecked checked, ReviewStatus review, ReportTemplate template) {
+    ReportTextChecks checks = new ReportTextChecks(caseFile, review);
+    List<ReportTemplate.Section> sections =
+        checked.sections().stream().flatMap(id -> template.section(id).stream()).toList();
+    long read = checked.recordVersion();
+    if (sections.isEmpty() || sections.size() < checked.sections().size()) {
+      result.addViolation(Reason.input("sections", "Select sections of this report to check."));
+    } else if (read < 1 || read > checks.recordVersion()) {
+      result.addViolation(
+          Reason.input("recordVersion", "Open the report again, then check its text."));
+    } else if (sections.stream()
+        .anyMatch(section -> checks.changeSince(read, section).isPresent())) {
+      result.addViolation(
+          Reason.integrity(
+                  "recordVersion", "The case record has changed since you opened the report.")
+              .withRemedy("Read the text again, then confirm that it is still true."));
+    }
+  }
+
+  /**
+   * A fixed version has to be submitted again before its latest text can be read, and a signer's
+   * own edit submits it too. Sign-off asks for those checks.
+   */
+  private void requireCheckedToSubmit(
+      PersonId signer, ReviewStatus review, ReportTemplate template) {
+    if (!signer.equals(person())
+        && ReportStatus.of(review.review(), caseFile.journal()).fixedVersion().isEmpty()) {
+      requireChecked(review, template);
+    }
+  }
+
+  private void requireChecked(ReviewStatus review, ReportTemplate template) {
+    for (String id : new ReportTextChecks(caseFile, review).outstanding().keySet()) {
+      String name = template.section(id).orElseThrow().name();
+      result.addNewestRequirement(
+          Reason.input(id, "Check that the section “" + name + "” is still true."),
+          Gaps.WITHOUT_TEXT_CHECK);
+    }
+  }
+
+  private void requireLatestDecision(ReviewStatus review) {
+    if (!result.forbids("review") && SendingRule.isSuperseded(review, caseFile.journal())) {
+      result.addNewestRequirement(
+          Reason.integrity(
+                  "submission", "The decision has changed since this report was sent to you.")
+              .withRemedy("Include the changes before you sign it off."),
+          Gaps.WITHOUT_LATEST_DECISION);
     }
   }
 

@@ -13,6 +13,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Poll;
+import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.quorum.vote.VoteVerdict;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
@@ -164,21 +165,25 @@ public record BodyDecisionValidator(
     if (!mustCarry) {
       return;
     }
+    String message =
+        RecordedVotes.of(sitting.votes(), sitting.present(), constitution.voting())
+            .restate(verdict.message());
     if (verdict.state() == VoteVerdict.State.DISAGREEMENT) {
-      result.addViolation(noAgreement(constitution, verdict));
+      result.addViolation(noAgreement(constitution, message));
     } else if (verdict.state() == VoteVerdict.State.NOT_CARRIED) {
       result.addViolation(unsettled(constitution.votingRule(), verdict.message(), remedy(verdict)));
     } else {
-      result.note(constitution.votingRule(), verdict.message());
+
+      result.note(constitution.votingRule(), message);
     }
   }
 
-  private Reason noAgreement(Constitution constitution, VoteVerdict verdict) {
+  private Reason noAgreement(Constitution constitution, String message) {
     Optional<EscalationPath> path =
         decision().flatMap(Step.Decision::escalationPath).map(framework.escalationPaths()::get);
     return unsettled(
         path.map(EscalationPath::rule).or(constitution::votingRule),
-        verdict.message(),
+        message,
         at.map(this::escalationRemedy)
             .orElse(
                 path.isPresent()

@@ -51,6 +51,12 @@ public final class Gaps {
 
   public static final String WITHOUT_REPORT = "Recorded without a signed-off or attached report.";
 
+  public static final String WITHOUT_TEXT_CHECK =
+      "Recorded without checking that the report’s text is still true.";
+
+  public static final String WITHOUT_LATEST_DECISION =
+      "Recorded without the latest decision in the report.";
+
   private static final Field HOW =
       new Field(
           ActionPlanEvent.Recommended.HOW,
@@ -155,7 +161,9 @@ public final class Gaps {
                       && later.event() instanceof ReportEvent again
                       && (again instanceof ReportEvent.ReportSubmitted
                           || again instanceof ReportEvent.ReportRedirected
-                          || hasFlag(later, gap.description()))
+                          || hasFlag(later, gap.description())
+                          || (again instanceof ReportEvent.ReportSignedOff
+                              && gap.description().equals(WITHOUT_TEXT_CHECK)))
                       && again.review().equals(report.review()));
     }
     if (gap.description().equals(WITHOUT_CONTENT)) {

@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -122,5 +125,40 @@ public record ReviewAnswers(
 
   private String agencyName(String agency) {
     return framework.register().agencyName(agency);
+  }
+
+  /** Returns the answers that a section's drafted text copies. */
+  public List<ReviewAnswer> copiedInto(ReportTemplate.Section section, ReportTemplate template) {
+    Stream<ReviewAnswer> accounts =
+        section.shows().contains(ReportTemplate.Listing.AGENCIES)
+            ? involvement(template).stream()
+                .filter(answer -> !template.draftsFrom(answer.field().id()))
+            : Stream.empty();
+    return Stream.concat(in(section, template).stream().filter(ReviewAnswer::isNarrative), accounts)
+        .toList();
+  }
+
+  /** Returns each return's account of its involvement, or else its first narrative. */
+  public List<ReviewAnswer> involvement(ReportTemplate template) {
+    ReviewType type = review.type();
+    return type.steps().stream()
+        .filter(step -> type.asksForReturn(step) && template.drawsOn(type, step.id()))
+        .flatMap(step -> step.questions().stream())
+        .map(PathwayQuestion::field)
+        .filter(field -> field.kind() == FieldKind.NARRATIVE)
+        .min(Comparator.comparing(field -> field.meaning() != Meaning.INVOLVEMENT))
+        .stream()
+        .flatMap(field -> to(field.id(), template))
+        .filter(ReviewAnswer::fromAgency)
+        .toList();
+  }
+
+  /** Returns where and when an answer was given. */
+  public Attribution attribution(ReviewAnswer answer) {
+    String id = answer.field().id();
+    return journal
+        .find(answer.sequence())
+        .map(entry -> Attribution.of(answer.source(), entry, id, journal.known()))
+        .orElseGet(() -> Attribution.ofFact(id, answer.value(), journal.known()));
   }
 }

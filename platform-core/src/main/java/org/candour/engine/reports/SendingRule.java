@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.Journal;
 
 /** The rule, in every framework, that a report is approved before it is sent. */
 public final class SendingRule {
@@ -17,8 +22,38 @@ public final class SendingRule {
 
   /** Whether the review's report is signed off, or one that was approved elsewhere is attached. */
   public static boolean isMet(ReviewStatus review, List<JournalEntry> journal) {
+    return isSignedOff(review, journal) || ReviewDocuments.of(review, journal).hasOutsideReport();
+  }
+
+  /** Whether the review's report is signed off with the decisions that now stand. */
+  public static boolean isSignedOff(ReviewStatus review, List<JournalEntry> journal) {
     return ReportStatus.of(review.review(), journal).state() == ReportStatus.State.SIGNED_OFF
-        || ReviewDocuments.of(review, journal).hasOutsideReport();
+        && !isSuperseded(review, journal);
+  }
+
+  /** Whether a decision has been reopened, withdrawn or retaken since the report was submitted. */
+  public static boolean isSuperseded(ReviewStatus review, List<JournalEntry> journal) {
+    Optional<JournalEntry> submission = ReportStatus.of(review.review(), journal).fixedVersion();
+    Optional<ReportTemplate> template = review.type().report();
+    if (submission.isEmpty() || template.isEmpty()) {
+      return false;
+    }
+    long submitted = submission.get().sequence();
+    return !ReportStatus.isDecided(review, template.get())
+        || template.get().decisions().stream()
+            .flatMap(id -> review.step(id).flatMap(StepStatus::sequence).stream())
+            .anyMatch(decided -> decided > submitted || wasReplacedAt(submitted, decided, journal));
+  }
+
+  /** Withdrawing a retaken decision restores the one before it, which the report does not give. */
+  private static boolean wasReplacedAt(long submitted, long decided, List<JournalEntry> journal) {
+    Journal then =
+        Journal.of(journal.stream().filter(entry -> entry.sequence() < submitted).toList());
+    Optional<ReviewStepKey> step =
+        then.find(decided).flatMap(entry -> ReviewStepKey.from(entry.event()));
+    return then.activeEntries(DecisionEvent.DecisionMade.class)
+        .anyMatch(
+            entry -> entry.sequence() > decided && ReviewStepKey.from(entry.event()).equals(step));
   }
 
   /**
@@ -36,7 +71,12 @@ public final class SendingRule {
             report ->
                 Reason.input(
                         ReviewDocument.OUTSIDE_REPORT,
-                        "The " + report.nameInSentence() + " has not been signed off.")
+                        "The "
+                            + report.nameInSentence()
+                            + " has not been signed off"
+                            + (isSuperseded(review, journal)
+                                ? " since the decision changed."
+                                : "."))
                     .withRemedy(
                         "Get it signed off, or attach the report that was approved outside Candour."));
   }

@@ -18,6 +18,7 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.Disagreement;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -30,7 +31,7 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.RestrictedContent;
@@ -67,7 +68,8 @@ public record CaseEntryFormatter(
         text.sentences(),
         author(metadata.by()),
         answers(entry),
-        new CorrectedEntry(entry, history).describeCorrections(framework));
+        new CorrectedEntry(entry, history).describeCorrections(framework),
+        flags(entry));
   }
 
   /** No operator writes in a case: the service does, such as when it redacts an erased name. */
@@ -121,9 +123,25 @@ public record CaseEntryFormatter(
     return names(Optional.empty()).choice(review, step, id);
   }
 
-  /** Summarises votes, such as "5 for, 1 against, 0 abstained". */
-  public static String votes(List<Vote> votes) {
-    return DecisionEntryFormatter.voteSummary(votes);
+  /** Returns the votes of the meeting that an entry records, if any. */
+  public RecordedVotes votes(JournalEntry entry) {
+    return entry
+        .event()
+        .basedOnSitting()
+        .map(
+            sitting ->
+                new DecisionEntryFormatter(names(frameworkOf(entry))).votes(entry.event(), sitting))
+        .orElseGet(() -> new RecordedVotes(List.of(), false));
+  }
+
+  /**
+   * Returns an entry's flags as they are shown. A stored one may count votes that nobody entered.
+   */
+  public List<EntryFlag> flags(JournalEntry entry) {
+    RecordedVotes votes = votes(entry);
+    return entry.verdict().marks().stream()
+        .map(flag -> new EntryFlag(flag.kind(), flag.rule(), votes.restate(flag.says())))
+        .toList();
   }
 
   /** Formats a case fact. Some facts answer a question asked only in one of the case's reviews. */

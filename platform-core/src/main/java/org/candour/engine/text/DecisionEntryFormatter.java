@@ -13,10 +13,13 @@ import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.Disagreement;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.quorum.vote.Ballot;
-import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.quorum.vote.RecordedVotes;
+import org.candour.domain.quorum.vote.Voting;
+import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Sentence;
 
 /** Describes decisions, endorsements and disagreements. */
@@ -87,11 +90,12 @@ record DecisionEntryFormatter(CaseNames names) {
         (recommends ? "Recommendation recorded: " : "Decision recorded: ")
             + names.choice(decisionMade.review(), decisionMade.step(), decisionMade.option()),
         decisionMade.step(),
-        adopting(sitting(decisionMade.sitting()), decisionMade.adopts()));
+        adopting(sitting(decisionMade, decisionMade.sitting()), decisionMade.adopts()));
   }
 
   private List<String> settled(DisagreementSettled disagreementSettled) {
-    return adopting(sitting(disagreementSettled.sitting()), disagreementSettled.adopts());
+    return adopting(
+        sitting(disagreementSettled, disagreementSettled.sitting()), disagreementSettled.adopts());
   }
 
   private static List<String> adopting(List<String> sentences, Optional<Long> adopts) {
@@ -116,7 +120,7 @@ record DecisionEntryFormatter(CaseNames names) {
   /** Describes the meeting and any proposal. Confirmed minutes quote the text without one. */
   private List<String> disagreement(DecisionEvent event) {
     Disagreement disagreement = Disagreement.in(event).orElseThrow();
-    List<String> sentences = new ArrayList<>(sitting(disagreement.sitting()));
+    List<String> sentences = new ArrayList<>(sitting(event, disagreement.sitting()));
     if (!disagreement.hasProposal()) {
       return sentences;
     }
@@ -157,11 +161,11 @@ record DecisionEntryFormatter(CaseNames names) {
         List.of());
   }
 
-  private List<String> sitting(Optional<Sitting> sitting) {
-    return sitting.stream().flatMap(this::sitting).toList();
+  private List<String> sitting(DecisionEvent event, Optional<Sitting> sitting) {
+    return sitting.stream().flatMap(held -> sitting(event, held)).toList();
   }
 
-  private Stream<String> sitting(Sitting sitting) {
+  private Stream<String> sitting(DecisionEvent event, Sitting sitting) {
     List<String> here =
         sitting.present().stream()
             .filter(a -> a.as().seated())
@@ -175,17 +179,22 @@ record DecisionEntryFormatter(CaseNames names) {
         sitting.withdrawn() == 0
             ? ""
             : sitting.withdrawn() + " withdrew because of a conflict of interest.";
-    return Stream.of(present, votes(sitting), aside).filter(s -> !s.isEmpty());
+    String votes = sitting.votes().isEmpty() ? "" : votes(event, sitting).summary() + ".";
+    return Stream.of(present, votes, aside).filter(s -> !s.isEmpty());
   }
 
-  private static String votes(Sitting sitting) {
-    return sitting.votes().isEmpty() ? "" : voteSummary(sitting.votes()) + ".";
-  }
-
-  /** Summarises the votes. */
-  static String voteSummary(List<Vote> votes) {
-    long aye = votes.stream().filter(v -> v.ballot() == Ballot.AYE).count();
-    long no = votes.stream().filter(v -> v.ballot() == Ballot.NO).count();
-    return aye + " for, " + no + " against, " + (votes.size() - aye - no) + " abstained";
+  /** Reads a meeting's votes by the rule under which they were recorded. */
+  RecordedVotes votes(JournalEvent event, Sitting sitting) {
+    Optional<String> business =
+        ReviewStepKey.from(event)
+            .flatMap(key -> names.findStep(key.review(), key.step()))
+            .filter(Step.Decision.class::isInstance)
+            .flatMap(step -> ((Step.Decision) step).businessIn(names.assessment().facts()));
+    Voting voting =
+        Optional.ofNullable(
+                names.entryFramework().orElse(names.framework()).bodies().get(sitting.body()))
+            .map(rules -> rules.on(business).voting())
+            .orElseGet(VotingNotSet::silent);
+    return RecordedVotes.of(sitting.votes(), sitting.present(), voting);
   }
 }

@@ -20,7 +20,8 @@ public record FormattedEntry(
     List<String> sentences,
     String by,
     List<FormattedAnswer> answers,
-    List<String> later) {
+    List<String> later,
+    List<EntryFlag> flags) {
 
   /** Formats the event time. */
   public String when() {

@@ -104,7 +104,8 @@ public record PartnershipEntryFormatter(
             .map(e -> "Withdrawn in entry " + e.sequence() + " and no longer in effect.")
             .or(() -> closures().approvalOutcome(entry))
             .stream()
-            .toList());
+            .toList(),
+        entry.verdict().marks());
   }
 
   /** Returns an entry's title. */

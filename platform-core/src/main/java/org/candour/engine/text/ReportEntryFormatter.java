@@ -28,6 +28,13 @@ record ReportEntryFormatter(CaseNames names) {
               + "” by "
               + LondonTime.format(request.due()));
     }
+    if (event instanceof ReportEvent.ReportTextChecked checked) {
+      return EntryText.of(
+          report
+              + " checked: "
+              + String.join(
+                  "; ", checked.sections().stream().map(id -> section(event, id)).toList()));
+    }
     if (event instanceof ReportEvent.ReportFiguresFrozen) {
       return EntryText.of("Figures frozen for approval");
     }

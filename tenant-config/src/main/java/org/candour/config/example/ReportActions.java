@@ -17,6 +17,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.cases.ReportTextChecks;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.validation.Ruling;
 
@@ -45,7 +46,10 @@ final class ReportActions {
         new ExampleCommand.SignOff(readers.set(section, "without", "question", questions)));
   }
 
-  /** Every required section gets text, so only an unanswered question can hold the report back. */
+  /**
+   * Every required section is written and checked, so only an unanswered question can hold the
+   * report back.
+   */
   static EngineReply run(
       ExampleActionRunner runner, ExampleAction action, ExampleCommand.SignOff command) {
     ExampleRun run = runner.run();
@@ -78,6 +82,11 @@ final class ReportActions {
         events.add(new ReportEvent.ReportSectionSaved(review.review(), section.id(), answers));
       }
     }
+    events.add(
+        new ReportEvent.ReportTextChecked(
+            review.review(),
+            template.sections().stream().map(ReportTemplate.Section::id).toList(),
+            new ReportTextChecks(run.caseFile(), review).recordVersion()));
     events.add(new ReportEvent.ReportSubmitted(review.review(), signer));
     run.declareFor(action, List.of(signer));
     Ruling submitted = run.submit(action, run.businessUnitMember(), events);

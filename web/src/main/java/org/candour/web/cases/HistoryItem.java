@@ -67,6 +67,6 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
   }
 
   public List<Note> notes() {
-    return formatted.entry().verdict().marks().stream().map(Note::of).toList();
+    return formatted.flags().stream().map(Note::of).toList();
   }
 }

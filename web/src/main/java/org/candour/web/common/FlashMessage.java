@@ -135,6 +135,7 @@ public enum FlashMessage {
   REVIEWER_ASKED("Your request has been added to the reviewer’s page for this review."),
   REVIEWER_REPLIED("Your reply has been added to the case."),
   NOTE_SHARED("Note added to the case."),
+  REPORT_CHECKED("Text marked as checked."),
   REPORT_SAVED("Section saved."),
   REPORT_SENT("The report is recorded as sent."),
   REPORT_SECTION_REQUESTED("Section requested. It is now one of its author’s tasks."),

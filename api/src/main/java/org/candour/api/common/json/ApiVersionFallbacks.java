@@ -336,6 +336,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   ReportEvent.ReportRedirected.class,
                   new Fallback(DECEMBER_30, ReportEvent.ReportSubmitted.class)),
+              Map.entry(
+                  ReportEvent.ReportTextChecked.class,
+                  new Fallback(DECEMBER_31, ReportEvent.ReportSectionSaved.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(
                   BusinessEvent.ItemRaised.class,

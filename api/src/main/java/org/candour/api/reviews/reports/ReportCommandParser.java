@@ -20,6 +20,12 @@ public final class ReportCommandParser {
                   section(json, review, Optional.of(json.optionalNarrative("text").orElse(""))),
               "redraft-section",
               (json, review) -> section(json, review, Optional.empty()),
+              "check-text",
+              (json, review) ->
+                  new ReportCommand.CheckReportText(
+                      review,
+                      json.texts("sections").stream().sorted().toList(),
+                      json.sequenceNumber("recordVersion")),
               "submit-report",
               (json, review) ->
                   new ReportCommand.SubmitReport(review, json.optionalPerson("chair")),

@@ -11,6 +11,7 @@ import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.application.reviews.reports.UncheckedText;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus;
@@ -36,7 +37,9 @@ public record ReportResponse(
     Optional<String> redirectionReason,
     List<SourceResponse> sources,
     List<String> recommendations,
-    List<String> coveredQuestions)
+    List<String> coveredQuestions,
+    List<String> uncheckedSections,
+    long recordVersion)
     implements JsonResponse {
 
   /** Who did something to the report, and when. */
@@ -95,12 +98,16 @@ public record ReportResponse(
       List<GapResponse> gaps,
       List<QuestionResponse> questions) {
 
-    static SectionResponse of(ReportSection section, Strictness strictness) {
-      // A released client cannot answer the questions, so they do not hold it back.
+    static SectionResponse of(
+        ReportSection section, UncheckedText unchecked, Strictness strictness) {
+      // A released client cannot answer the questions or check text, so neither holds it back.
       List<SectionGap> excused =
           strictness == Strictness.FULL
               ? List.of()
-              : section.questions().stream().flatMap(question -> question.gap().stream()).toList();
+              : Stream.concat(
+                      section.questions().stream().flatMap(question -> question.gap().stream()),
+                      unchecked.gap(section.id()).stream())
+                  .toList();
       return new SectionResponse(
           section.id(),
           section.template().name(),
@@ -131,7 +138,9 @@ public record ReportResponse(
         report.status().awaitedChair().map(PersonId::value),
         report.signOff().map(ActResponse::of),
         report.requestedChanges(),
-        report.sections().stream().map(section -> SectionResponse.of(section, strictness)).toList(),
+        report.sections().stream()
+            .map(section -> SectionResponse.of(section, report.unchecked(), strictness))
+            .toList(),
         signers(report, report.signers()),
         report.canEdit(),
         report.canSignOff(),
@@ -139,7 +148,9 @@ public record ReportResponse(
         report.redirectionReason(),
         report.sources().stream().map(SourceResponse::of).toList(),
         report.recommendationsWithoutActions(),
-        report.coveredQuestions());
+        report.coveredQuestions(),
+        report.unchecked().sections(),
+        report.unchecked().recordVersion());
   }
 
   private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {

@@ -27,6 +27,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.SendingRule;
 
 /**
  * Builds a letter from the writer's view of the case.
@@ -108,7 +109,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   private Optional<JournalEntry> signOff() {
     ReportStatus status = ReportStatus.of(review().review(), view.history());
     return report()
-        .filter(report -> status.state() == ReportStatus.State.SIGNED_OFF)
+        .filter(report -> SendingRule.isSignedOff(review(), view.history()))
         .flatMap(report -> status.response());
   }
 

@@ -1,6 +1,7 @@
 package org.candour.application.common.command;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -61,4 +62,20 @@ public sealed interface ReportCommand extends Command {
   @Stored("ReturnReport")
   @CommandLabel("Ask for changes to a report")
   record ReturnReport(String review, long submission, String reason) implements ReportCommand {}
+
+  /**
+   * Confirms that the text of these sections is still true.
+   *
+   * @param recordVersion that of the report that was read; a later change of facts makes the
+   *     command fail
+   */
+  @Stored("CheckReportText")
+  @CommandLabel("Check the text of a report")
+  record CheckReportText(String review, List<String> sections, long recordVersion)
+      implements ReportCommand {
+
+    public CheckReportText {
+      sections = List.copyOf(sections);
+    }
+  }
 }

@@ -28,7 +28,8 @@ public final class RollingUpgrade {
   public static final String OLDEST_READINESS_LEASE = "ready";
 
   /** The kinds of entry that this release adds. */
-  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS = Set.of();
+  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
+      Set.of(ReportEvent.ReportTextChecked.class);
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 

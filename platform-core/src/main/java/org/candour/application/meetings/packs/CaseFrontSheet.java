@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -32,6 +33,7 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Sex;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.reports.Attribution;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -161,13 +163,8 @@ record CaseFrontSheet(
     quotable(entries)
         .filter(entry -> entry.event() instanceof ReviewOpened)
         .findFirst()
-        .flatMap(referral -> Incident.account(view, review, referral.event().answers()))
-        .ifPresent(
-            account ->
-                lines.add(
-                    new Line(
-                        account.question().isEmpty() ? "What happened" : account.question(),
-                        twoSentences(account.text()))));
+        .flatMap(referral -> account(referral, entries))
+        .ifPresent(lines::add);
     lines.add(
         new Line(
             "Present safety",
@@ -272,22 +269,64 @@ record CaseFrontSheet(
   private List<Line> answers(List<KnownEntry> entries, Meaning meaning) {
     List<Line> lines = new ArrayList<>();
     for (Field fact : view.framework().facts().values()) {
-      add(fact, meaning, view.assessment().facts().of(fact.id()), lines);
+      Value value = view.assessment().facts().of(fact.id());
+      add(fact, meaning, value, () -> Attribution.ofFact(fact.id(), value, entries), lines);
     }
     for (KnownEntry entry : quotable(entries).toList()) {
       String step = entry.event() instanceof StepDone done ? done.step() : Paper.REFERRAL;
       for (PathwayQuestion question : Paper.questions(step, review.type())) {
         Value value = entry.event().answers().get(question.field().id());
-        add(question.field(), meaning, value == null ? new Value.NotKnown() : value.open(), lines);
+        add(
+            question.field(),
+            meaning,
+            value == null ? new Value.NotKnown() : value.open(),
+            () -> attribution(entry, question.field().id(), entries),
+            lines);
       }
     }
     return lines.stream().distinct().toList();
   }
 
-  private static void add(Field field, Meaning meaning, Value value, List<Line> lines) {
+  private Optional<Line> account(KnownEntry referral, List<KnownEntry> entries) {
+    return Incident.account(view, review, referral.event().answers())
+        .map(
+            account ->
+                new Line(
+                    account.question().isEmpty() ? "What happened" : account.question(),
+                    attribution(referral, account.id(), entries)
+                        .after(twoSentences(account.text()))));
+  }
+
+  private Attribution attribution(KnownEntry entry, String question, List<KnownEntry> entries) {
+    if (entry.event() instanceof StepDone done) {
+      String source =
+          done.agency()
+              .map(agency -> FrameworkNames.agency(view.framework(), agency))
+              .orElseGet(() -> view.formatter().step(done.review(), done.step()));
+      return Attribution.of(source, entry, question, entries);
+    }
+    return view.assessment()
+        .facts()
+        .recordedValue(question)
+        .map(fact -> Attribution.ofFact(question, fact, entries))
+        .orElseGet(() -> Attribution.of(referralSource(entry), entry, question, entries));
+  }
+
+  private String referralSource(KnownEntry entry) {
+    return entry.event() instanceof ReviewOpened opened
+        ? Optional.of(opened.agency())
+            .filter(agency -> !agency.isEmpty())
+            .map(agency -> "Referral from " + FrameworkNames.agency(view.framework(), agency))
+            .orElse("Referral")
+        : view.formatter().title(entry.entry());
+  }
+
+  private static void add(
+      Field field, Meaning meaning, Value value, Supplier<Attribution> source, List<Line> lines) {
     if (field.meaning() == meaning
         && !(value instanceof Value.NotKnown || value instanceof Value.Erased)) {
-      lines.add(new Line(field.label(), twoSentences(field.displayText(value))));
+      lines.add(
+          new Line(field.label(), source.get().after(twoSentences(field.displayText(value)))));
     }
   }
 

@@ -58,7 +58,8 @@ public final class ReportNotifier {
                 SECTIONS,
                 Long.toString(entry.sequence()));
       } else if (entry.event() instanceof ReportEvent event
-          && !(event instanceof ReportEvent.ReportSectionSaved)) {
+          && !(event instanceof ReportEvent.ReportSectionSaved)
+          && !(event instanceof ReportEvent.ReportTextChecked)) {
         MailEnqueuer.of(context.request())
             .enqueue(
                 ReportStatus.of(event.review(), journal)

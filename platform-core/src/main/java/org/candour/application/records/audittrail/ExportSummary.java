@@ -111,8 +111,8 @@ public record ExportSummary(
     }
   }
 
-  private static void marks(JournalEntry entry, List<String> lines) {
-    for (EntryFlag flag : entry.verdict().marks()) {
+  private void marks(JournalEntry entry, List<String> lines) {
+    for (EntryFlag flag : formatter().flags(entry)) {
       lines.add(
           "   "
               + FormattedEntry.flagLabel(flag.kind())
@@ -223,9 +223,7 @@ public record ExportSummary(
     private void votes(Sitting sitting) {
       lines.add(
           "   Votes: "
-              + (sitting.votes().isEmpty()
-                  ? "none taken"
-                  : CaseEntryFormatter.votes(sitting.votes())));
+              + (sitting.votes().isEmpty() ? "none taken" : formatter().votes(entry).summary()));
       sitting.votes().stream()
           .filter(v -> v.ballot() == Ballot.NO)
           .forEach(v -> lines.add("   Dissent: " + inSeat(v, sitting)));

@@ -24,6 +24,9 @@ record ReportEventMapper(ReportView report) {
     if (command instanceof ReportCommand.SaveReportSection save) {
       return save(save);
     }
+    if (command instanceof ReportCommand.CheckReportText check) {
+      return List.of(check(check));
+    }
     if (command instanceof ReportCommand.SubmitReport submit) {
       return List.of(submit(submit));
     }
@@ -96,6 +99,19 @@ record ReportEventMapper(ReportView report) {
 
   private static Value value(String text) {
     return text.isEmpty() ? new Value.Nil() : new Value.Text(text);
+  }
+
+  private JournalEvent check(ReportCommand.CheckReportText command) {
+    if (report.canEdit() && !report.canCheck()) {
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "submission",
+                  "The case record has changed since the report was sent for sign-off.")
+              .withRemedy(
+                  "Send it for sign-off again to include the changes, then check its text."));
+    }
+    return new ReportEvent.ReportTextChecked(
+        command.review(), command.sections().stream().distinct().toList(), command.recordVersion());
   }
 
   private JournalEvent submit(ReportCommand.SubmitReport command) {

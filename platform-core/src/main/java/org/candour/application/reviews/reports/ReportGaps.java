@@ -14,10 +14,11 @@ import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 
 /** Finds what each section of a review's report lacks, for its writer and its signer. */
-record ReportGaps(ReportContent content, List<FamilyMember> subjects) {
+record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedText unchecked) {
 
   List<SectionGap> of(ReportTemplate.Section section, String text, List<ReportQuestion> questions) {
     List<SectionGap> gaps = new ArrayList<>();
+    unchecked.gap(section.id()).ifPresent(gaps::add);
     if (content.isEmpty(section)) {
       gaps.add(new SectionGap("Not written", !section.optional()));
     } else if (questions.isEmpty() && !section.covers().isEmpty() && !content.isWritten(section)) {

@@ -11,8 +11,10 @@ enum ReportLayout {
   /** Answers grouped by subject, with involvement, key events and parallel proceedings. */
   NARRATIVE;
 
-  /** The number that submissions store for {@link #NARRATIVE}. */
-  static final int CURRENT = 2;
+  /** The number that submissions store. It rises whenever drafting changes. */
+  static final int CURRENT = 3;
+
+  private static final int FIRST_WITH_SOURCES = 3;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {
@@ -24,5 +26,16 @@ enum ReportLayout {
             && submitted.layout().isEmpty()
         ? QUESTIONS
         : NARRATIVE;
+  }
+
+  /** Whether drafted text gives its sources and dates. */
+  static boolean citesSources(ReportStatus status) {
+    return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT) >= FIRST_WITH_SOURCES;
+  }
+
+  private static int number(JournalEntry submission) {
+    return submission.event() instanceof ReportEvent.ReportRedirected redirected
+        ? redirected.layout()
+        : ((ReportEvent.ReportSubmitted) submission.event()).layout().orElse(1);
   }
 }

@@ -10,6 +10,7 @@ import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.reports.Attribution;
 
 /**
  * One section of a report.
@@ -65,7 +66,7 @@ public record ReportSection(
     return number + ". " + template.name();
   }
 
-  /** Whether it has to be written before the report can be sent for sign-off. */
+  /** Whether it has to be written or checked before the report can be sent for sign-off. */
   public boolean isMissing() {
     return gaps.stream().anyMatch(SectionGap::blocking);
   }
@@ -73,7 +74,7 @@ public record ReportSection(
   /** Returns the lines of its text that are recommendations. */
   public List<String> recommendations() {
     return Stream.concat(
-            Recommendations.in(template.name(), text).stream(),
+            Recommendations.in(template.name(), Attribution.removeFrom(text)).stream(),
             questions.stream()
                 .flatMap(
                     question -> Recommendations.in(question.label(), question.answer()).stream()))

@@ -29,7 +29,7 @@ public record ReportSending(ReportView report, Step step) {
   /** Returns the outstanding step, if the report is signed off and the reader may record it. */
   public static Optional<ReportSending> of(ReportView report) {
     return report.template().sentAt().stream()
-        .filter(id -> report.signOff().isPresent() && report.canRecordSending(id))
+        .filter(id -> report.isReadyToSend() && report.canRecordSending(id))
         .flatMap(id -> report.review().step(id).stream())
         .filter(status -> status.state() == StepStatus.State.OPEN)
         .findFirst()

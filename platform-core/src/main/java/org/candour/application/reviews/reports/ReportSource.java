@@ -7,6 +7,7 @@ import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.reports.Attribution;
 import org.candour.engine.reports.ReviewAnswer;
 
 /**
@@ -36,20 +37,21 @@ public record ReportSource(
                 .filter(
                     answer ->
                         answer.isNarrative() && !(answer.value().open() instanceof Value.Erased))
-                .map(answer -> of(answer, template)),
+                .map(answer -> of(answer, record.answers().attribution(answer), template)),
             record.keyEvents(template).stream().map(ReportSource::of))
         .distinct()
         .toList();
   }
 
-  private static ReportSource of(ReviewAnswer answer, ReportTemplate template) {
+  private static ReportSource of(
+      ReviewAnswer answer, Attribution attribution, ReportTemplate template) {
     String question = answer.field().id();
     return new ReportSource(
         answer.sequence() + "-" + question,
         answer.source(),
         answer.field().label(),
         answer.text(),
-        quote(answer.text(), answer.source()),
+        quote(answer.text(), attribution.source() + ", " + attribution.date()),
         false,
         template.sections().stream()
             .filter(section -> section.answers().contains(question))

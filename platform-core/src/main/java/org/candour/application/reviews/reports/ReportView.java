@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
@@ -16,6 +17,7 @@ import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.SendingRule;
 
 /**
  * A review's report as shown to a reader.
@@ -32,6 +34,7 @@ public record ReportView(
     List<ReportSection> sections,
     boolean decided,
     boolean outdated,
+    UncheckedText unchecked,
     SignerChoice signerChoice) {
 
   public ReportView {
@@ -74,7 +77,7 @@ public record ReportView(
 
   /** Returns the sending steps' questions that the written sections answer, once signed off. */
   public List<String> coveredQuestions() {
-    return state() != ReportStatus.State.SIGNED_OFF
+    return !isReadyToSend()
         ? List.of()
         : sections.stream()
             .filter(ReportSection::written)
@@ -132,6 +135,25 @@ public record ReportView(
 
   public boolean canEdit() {
     return isWritable() && (caseView.caller().inBusinessUnit() || signers().contains(reader()));
+  }
+
+  /** Whether the reader may check its text. An outdated version does not show the latest. */
+  public boolean canCheck() {
+    return canEdit() && !outdated;
+  }
+
+  /** Whether it is signed off with the decisions that now stand. */
+  public boolean isReadyToSend() {
+    return SendingRule.isSignedOff(review, caseView.history());
+  }
+
+  /** Returns the command that confirms all the text that this view shows as unchecked, if any. */
+  public Optional<ReportCommand> checkOfAllText() {
+    return unchecked.needs().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ReportCommand.CheckReportText(
+                review.review(), unchecked.sections(), unchecked.recordVersion()));
   }
 
   public boolean canSignOff() {

@@ -20,8 +20,10 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.cases.ReportTextChecks;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.SendingRule;
 
 /**
  * Builds a {@link ReportView}. A submitted report is rebuilt from the entries before its
@@ -42,12 +44,14 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   private ReportView build(CaseView view, ReviewStatus review, ReportTemplate template) {
     ReportStatus status = ReportStatus.of(review.review(), view.history());
     ReportLayout layout = ReportLayout.of(status);
+    ReportTextChecks checks = new ReportTextChecks(opened.caseFile(), review);
+    UncheckedText unchecked = new UncheckedText(checks.outstanding(), checks.recordVersion());
     List<ReportSection> current =
-        sections(ReviewRecord.current(view, review), template, status, layout);
+        sections(ReviewRecord.current(view, review), template, status, layout, unchecked);
     List<ReportSection> shown =
         status
             .fixedVersion()
-            .flatMap(submission -> asSubmitted(review.review(), submission, status))
+            .flatMap(submission -> asSubmitted(review.review(), submission, status, unchecked))
             .orElse(current);
     return new ReportView(
         view,
@@ -56,13 +60,15 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         status,
         shown,
         ReportStatus.isDecided(review, template),
-        !content(shown).equals(content(current)),
+        !content(shown).equals(content(current))
+            || SendingRule.isSuperseded(review, view.history()),
+        unchecked,
         SignerChoice.of(
             new ReportSigners(opened.caseFile(), opened.assessment(), review, template), request));
   }
 
   private Optional<List<ReportSection>> asSubmitted(
-      String reviewId, JournalEntry submission, ReportStatus status) {
+      String reviewId, JournalEntry submission, ReportStatus status, UncheckedText unchecked) {
     Instant at = submission.metadata().recorded();
     List<JournalEntry> earlier =
         opened.journal().entries().stream()
@@ -85,7 +91,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                                 new ReviewRecord(view, review, submission.sequence()),
                                 template,
                                 status,
-                                ReportLayout.of(submission))));
+                                ReportLayout.of(submission),
+                                unchecked)));
   }
 
   private static List<List<Object>> content(List<ReportSection> sections) {
@@ -102,12 +109,17 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private List<ReportSection> sections(
-      ReviewRecord record, ReportTemplate template, ReportStatus status, ReportLayout layout) {
+      ReviewRecord record,
+      ReportTemplate template,
+      ReportStatus status,
+      ReportLayout layout,
+      UncheckedText unchecked) {
     ReportDrafter drafter = new ReportDrafter(record, template, layout);
-    SectionTextDrafter texts = new SectionTextDrafter(record, template, layout);
+    SectionTextDrafter texts =
+        new SectionTextDrafter(record, template, layout, ReportLayout.citesSources(status));
     ReportContent content =
         new ReportContent(template, status, record.answers(), record.view().assessment().plan());
-    ReportGaps gaps = new ReportGaps(content, record.family().subjects());
+    ReportGaps gaps = new ReportGaps(content, record.family().subjects(), unchecked);
     // ages are fixed at submission, so that a birthday does not outdate the report
     LocalDate agesOn =
         LondonTime.dayOf(

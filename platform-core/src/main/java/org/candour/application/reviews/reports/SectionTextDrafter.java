@@ -1,7 +1,6 @@
 package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,23 +8,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Meaning;
-import org.candour.domain.form.FieldKind;
-import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReportTemplate;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.reports.Attribution;
 import org.candour.engine.reports.ReviewAnswer;
 
 /** Drafts the text of a report's sections from the narrative answers in the record. */
-record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLayout layout) {
+record SectionTextDrafter(
+    ReviewRecord record, ReportTemplate template, ReportLayout layout, boolean citesSources) {
 
   String text(ReportTemplate.Section section) {
     List<ReviewAnswer> answers =
         record.answers().in(section, template).stream().filter(ReviewAnswer::isNarrative).toList();
     if (answers.size() == 1 && !answers.get(0).fromAgency() && section.shows().isEmpty()) {
-      return answers.get(0).text();
+      return cited(answers.get(0));
     }
-    return layout == ReportLayout.QUESTIONS ? underQuestions(answers) : bySubject(section, answers);
+    return layout == ReportLayout.QUESTIONS ? underQuestions(answers) : bySubject(section);
   }
 
   private static String underQuestions(List<ReviewAnswer> answers) {
@@ -42,8 +40,8 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
   }
 
   /** Gives each subject one subheading. Text that needs none comes first. */
-  private String bySubject(ReportTemplate.Section section, List<ReviewAnswer> named) {
-    List<ReviewAnswer> answers = new ArrayList<>(named);
+  private String bySubject(ReportTemplate.Section section) {
+    List<ReviewAnswer> answers = new ArrayList<>(record.answers().copiedInto(section, template));
     if (section.shows().contains(ReportTemplate.Listing.AGENCIES)) {
       String listed = RecordedAnswers.absent(Contributions.inReport(record, template));
       answers.removeIf(
@@ -51,30 +49,46 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
               Stream.of(listed, Contributions.asFormerly(listed))
                   .map(Sentence::withFullStop)
                   .anyMatch(Sentence.withFullStop(answer.text())::equalsIgnoreCase));
-      involvement().stream()
-          .filter(answer -> !template.draftsFrom(answer.field().id()))
-          .forEach(answers::add);
     }
-    Map<String, List<String>> subjects = new LinkedHashMap<>();
+    Map<String, List<ReviewAnswer>> subjects = new LinkedHashMap<>();
     subjects.put("", new ArrayList<>());
     for (ReviewAnswer answer : answers) {
       add(
-          answer.fromAgency() ? answer.source() + ": " + answer.text() : answer.text(),
+          answer,
           subjects.computeIfAbsent(
               subheading(answer, section, answers), subject -> new ArrayList<>()));
     }
     return subjects.entrySet().stream()
         .filter(subject -> !subject.getValue().isEmpty())
-        .map(subject -> (subject.getKey() + "\n" + String.join("\n\n", subject.getValue())).strip())
+        .map(subject -> (subject.getKey() + "\n" + paragraphs(subject.getValue())).strip())
         .collect(Collectors.joining("\n\n"));
   }
 
   /** A meeting often records the referral's account again, or adds to it. */
-  private static void add(String paragraph, List<String> paragraphs) {
-    if (paragraphs.stream().noneMatch(earlier -> earlier.startsWith(paragraph))) {
-      paragraphs.removeIf(paragraph::startsWith);
-      paragraphs.add(paragraph);
+  private static void add(ReviewAnswer answer, List<ReviewAnswer> kept) {
+    String paragraph = paragraph(answer);
+    if (kept.stream().noneMatch(earlier -> paragraph(earlier).startsWith(paragraph))) {
+      kept.removeIf(earlier -> paragraph.startsWith(paragraph(earlier)));
+      kept.add(answer);
     }
+  }
+
+  private String paragraphs(List<ReviewAnswer> answers) {
+    return answers.stream().map(this::cited).collect(Collectors.joining("\n\n"));
+  }
+
+  private static String paragraph(ReviewAnswer answer) {
+    return answer.fromAgency() ? answer.source() + ": " + answer.text() : answer.text();
+  }
+
+  private String cited(ReviewAnswer answer) {
+    if (!citesSources) {
+      return paragraph(answer);
+    }
+    Attribution attribution = record.answers().attribution(answer);
+    // An agency's paragraph already starts with its name.
+    return (answer.fromAgency() ? new Attribution("its return", attribution.date()) : attribution)
+        .after(paragraph(answer));
   }
 
   private String subheading(
@@ -89,7 +103,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
           ? ""
           : ReportText.subheading(question);
     }
-    if (involvement().contains(answer)) {
+    if (record.answers().involvement(template).contains(answer)) {
       return "Each agency’s involvement:";
     }
     boolean onlyQuestion =
@@ -99,20 +113,5 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
     return onlyQuestion && !Recommendations.isHeading(question)
         ? "What agencies reported:"
         : ReportText.subheading(question);
-  }
-
-  /** Returns each return's account of its involvement, or else its first narrative. */
-  private List<ReviewAnswer> involvement() {
-    ReviewType type = record.review().type();
-    return type.steps().stream()
-        .filter(step -> type.asksForReturn(step) && template.drawsOn(type, step.id()))
-        .flatMap(step -> step.questions().stream())
-        .map(PathwayQuestion::field)
-        .filter(field -> field.kind() == FieldKind.NARRATIVE)
-        .min(Comparator.comparing(field -> field.meaning() != Meaning.INVOLVEMENT))
-        .stream()
-        .flatMap(field -> record.answers().to(field.id(), template))
-        .filter(ReviewAnswer::fromAgency)
-        .toList();
   }
 }

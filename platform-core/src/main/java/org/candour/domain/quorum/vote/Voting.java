@@ -1,6 +1,7 @@
 package org.candour.domain.quorum.vote;
 
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A rule for how a body decides an item. Each seat has one vote, a person in two seats votes once,
@@ -20,5 +21,17 @@ public sealed interface Voting
   /** Returns the vote weights by seat, if any. The default weight is 1. */
   default Map<String, Integer> weights() {
     return Map.of();
+  }
+
+  /**
+   * Whether each voter casts a ballot on a case's decision. Otherwise only dissent is asked for.
+   */
+  default boolean isCounted() {
+    return enforced().filter(rule -> !(rule instanceof Unanimity)).isPresent();
+  }
+
+  /** Returns the rule that is enforced, if there is one. */
+  default Optional<Voting> enforced() {
+    return Optional.of(this);
   }
 }

@@ -58,4 +58,9 @@ public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implem
   public Map<String, Integer> weights() {
     return recommended.map(Voting::weights).orElse(Map.of());
   }
+
+  @Override
+  public Optional<Voting> enforced() {
+    return recommended.filter(rule -> adopted);
+  }
 }

@@ -325,6 +325,7 @@ class JournalFormatTest {
         new ReportEvent.ReportFiguresFrozen("review-1", ANSWERS),
         new ReportEvent.ReportRedirected("review-1", MO, 2, ANSWERS),
         new ReportEvent.ReportSignedOff("review-1", 7),
+        new ReportEvent.ReportTextChecked("review-1", List.of("analysis"), 7),
         new ReportEvent.ReportReturned("review-1", 7, ANSWERS),
         new FamilyEvent.RelativeAdded("relative-1", ANSWERS),
         new FamilyEvent.FamilyMemberChanged("relative-1", ANSWERS),

@@ -118,7 +118,7 @@ class MinutesTest {
             "director",
             "Case " + held.decided().reference(),
             "Decision recorded: ",
-            "3 for, 0 against",
+            "Agreed.",
             "It was serious.",
             "To be confirmed")) {
       assertTrue(message.contains(expectedText), () -> expectedText + " in " + message);

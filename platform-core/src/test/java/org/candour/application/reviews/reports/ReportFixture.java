@@ -189,14 +189,25 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             "analysis",
             "Nothing was shared.",
             view("manager").status().revision("analysis")));
+    check("manager");
     return PanelFixture.done(
             execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
         .submission()
         .orElseThrow();
   }
 
+  /** Confirms any text that the person is asked to check. */
+  void check(String person) {
+    Optional.of(view(person))
+        .filter(ReportView::canCheck)
+        .flatMap(ReportView::checkOfAllText)
+        .ifPresent(check -> PanelFixture.done(execute(person, check)));
+  }
+
   public ReportView signOff() {
+    long submission = submit();
+    check("director");
     return PanelFixture.done(
-        execute("director", new ReportCommand.SignOffReport(REVIEW, submit())));
+        execute("director", new ReportCommand.SignOffReport(REVIEW, submission)));
   }
 }

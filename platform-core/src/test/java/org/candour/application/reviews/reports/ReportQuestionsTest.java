@@ -37,6 +37,7 @@ class ReportQuestionsTest {
             DecidedCase.on(db),
             ReportFixture.policy(PathwayFixtures.withQuestionInReport(), List.of(QUESTION)));
     done(at.save("manager", "analysis", "Written.", 0));
+    at.check("manager");
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.ReportStatus.State;
 import org.candour.engine.reports.ReportTask;
@@ -39,6 +40,9 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("A review's report")
 class ReportServiceTest {
+
+  private static final String REFERRED = LondonTime.format(LondonTime.dayOf(TestStore.NOW));
+  private static final String DRAFTED = "A fall. (Source: Referral, " + REFERRED + ")";
 
   private static ReportSection section(ReportView report, String id) {
     return report.section(id).orElseThrow();
@@ -81,10 +85,11 @@ class ReportServiceTest {
                     new Value.Text("Sam Reed"),
                     "relationship",
                     new Value.Choice("father"))));
+    at.check("manager");
 
     ReportView report = at.view("manager");
 
-    assertThat(section(report, "facts").text()).isEqualTo("A fall.");
+    assertThat(section(report, "facts").text()).isEqualTo(DRAFTED);
     assertThat(section(report, "decision").text()).contains("It was serious.");
     assertThat(rows(report, "details"))
         .contains(
@@ -201,6 +206,7 @@ class ReportServiceTest {
         .satisfies(row -> assertThat(row).contains("Not received"));
 
     done(at.save("manager", "analysis", "Written.", 0));
+    at.check("manager");
     at.append("manager", new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director")));
     assertThat(rows(at.view("manager"), "agencies"))
         .as("as an earlier release submitted it")
@@ -249,12 +255,13 @@ class ReportServiceTest {
                 new ReportCommand.SaveReportSection(
                     REVIEW, "facts", Optional.empty(), emptied.revision())));
 
-    assertThat(section(redrafted, "facts").text()).isEqualTo("A fall.");
+    assertThat(section(redrafted, "facts").text()).isEqualTo(DRAFTED);
   }
 
   @Test
   void cannot_be_submitted_with_an_empty_section_or_to_anyone_but_the_chair(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
+    at.check("manager");
     assertThat(
             refusal(
                 at.execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty()))))
@@ -275,6 +282,7 @@ class ReportServiceTest {
       TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     ReportCommand submit = new ReportCommand.SubmitReport(REVIEW, Optional.empty());
+    at.check("manager");
     done(at.save("manager", "decision", "", 0));
     at.decided().at().holds("scrutineer", "council");
     at.onCase(
@@ -313,20 +321,24 @@ class ReportServiceTest {
 
     assertThat(report.sources())
         .extracting(ReportSource::quotation)
-        .contains("“Seen twice.” (Northshire Police)");
+        .contains("“Seen twice.” (Northshire Police, " + REFERRED + ")");
     assertThat(report.sources())
         .filteredOn(source -> source.suits("facts"))
         .extracting(ReportSource::text)
         .containsExactly("A fall.");
     assertThat(at.view("nurse").sources()).isEmpty();
     assertThat(section(report, "agencies").text())
-        .isEqualTo("Each agency’s involvement:\nNorthshire Police: Seen twice.");
+        .isEqualTo(
+            "Each agency’s involvement:\nNorthshire Police: Seen twice. (Source: its return, "
+                + REFERRED
+                + ")");
   }
 
   @Test
   void keeps_the_layout_in_which_an_earlier_release_submitted_it(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     done(at.save("manager", "analysis", "Written.", 0));
+    at.check("manager");
     at.append("manager", new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director")));
 
     ReportView report = at.view("director");
@@ -433,7 +445,7 @@ class ReportServiceTest {
   void needs_a_new_sign_off_after_an_edit_but_not_after_a_save_that_changes_nothing(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();
-    assertThat(done(at.save("manager", "facts", "A fall.\r\n", 0)).state())
+    assertThat(done(at.save("manager", "facts", DRAFTED + "\r\n", 0)).state())
         .isEqualTo(State.SIGNED_OFF);
 
     ReportView edited = done(at.save("manager", "facts", "A push.", 0));
@@ -465,10 +477,11 @@ class ReportServiceTest {
                 new Value.Text("A push.")));
 
     ReportView report = at.view("manager");
-    assertThat(section(report, "facts").text()).isEqualTo("A fall.");
+    assertThat(section(report, "facts").text()).isEqualTo(DRAFTED);
     assertThat(report.outdated()).isTrue();
     at.submit();
-    assertThat(section(at.view("manager"), "facts").text()).isEqualTo("A push.");
+    assertThat(section(at.view("manager"), "facts").text())
+        .isEqualTo("A push. (Source: Referral, " + REFERRED + ", corrected 19 January 2026)");
   }
 
   @Test

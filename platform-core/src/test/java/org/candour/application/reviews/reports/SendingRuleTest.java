@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
@@ -17,16 +18,21 @@ import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -99,6 +105,50 @@ class SendingRuleTest {
 
     assertThat(at.gaps()).isEmpty();
     assertThat(tasks(at)).isEmpty();
+  }
+
+  @Test
+  void needs_a_new_sign_off_once_the_decision_is_retaken(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    long decision = at.signOff().review().step("what-next").orElseThrow().sequence().orElseThrow();
+    Sitting sitting =
+        Journal.of(at.caseView().history())
+            .find(decision)
+            .orElseThrow()
+            .event()
+            .basedOnSitting()
+            .orElseThrow();
+    at.onCase(
+        "manager",
+        new CorrectionCommand.Correct(
+            decision, CorrectionEvent.Corrected.WITHDRAWN, new Value.Text("Recorded too soon.")));
+    PanelFixture panel = at.decided().at();
+    String item =
+        panel
+            .execute(
+                sitting.meeting(),
+                NOW,
+                new AgendaCommand.ListItem(at.decided().reference(), REVIEW, "what-next"))
+            .status()
+            .items()
+            .get(1)
+            .item();
+    panel.execute(
+        sitting.meeting(),
+        NOW,
+        new AgendaCommand.DecideItem(
+            item,
+            "review",
+            Map.of("reasons", new Value.Text("It was serious.")),
+            sitting.votes(),
+            Optional.empty()));
+
+    assertThat(send(at, NOW)).asString().contains("since the decision changed");
+    assertThat(ReportSending.of(at.view("manager"))).isEmpty();
+    assertThat(tasks(at)).containsExactly(Task.Kind.PREPARE_REPORT);
+
+    at.signOff();
+    done(send(at, NOW));
   }
 
   private static boolean isOffered(ReportFixture at) {

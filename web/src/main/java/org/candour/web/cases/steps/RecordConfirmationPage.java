@@ -6,7 +6,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.Sitting;
-import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -63,7 +63,7 @@ public record RecordConfirmationPage(
             .toList(),
         view.canRespondTo(sitting),
         sitting.present().stream()
-            .map(attendee -> present(view, sitting, attendee))
+            .map(attendee -> present(view, sitting, view.formatter().votes(entry), attendee))
             .distinct()
             .toList());
   }
@@ -72,24 +72,17 @@ public record RecordConfirmationPage(
     return PersonNames.nameOf(view.names(), person, "A person whose details have been erased");
   }
 
-  private static Present present(CaseView view, Sitting sitting, Attendee attendee) {
+  private static Present present(
+      CaseView view, Sitting sitting, RecordedVotes votes, Attendee attendee) {
     String vote =
         sitting.votes().stream()
             .filter(v -> v.person().equals(attendee.person()))
-            .map(v -> vote(v.ballot()))
+            .map(v -> votes.describe(v.ballot()))
             .distinct()
             .reduce((a, b) -> a + ", " + b)
             .orElse("");
     boolean chair = sitting.chair().equals(Optional.of(attendee.person()));
     return new Present(
         name(view, attendee.person()), attendee.shownAs() + (chair ? ", in the chair" : ""), vote);
-  }
-
-  private static String vote(Ballot ballot) {
-    return switch (ballot) {
-      case AYE -> "for";
-      case NO -> "against";
-      case ABSTAIN -> "abstained";
-    };
   }
 }

@@ -179,6 +179,11 @@ public record SectionEditor(
     return nextGap().isPresent();
   }
 
+  /** Returns the URL of the next section with a gap, or else of this one. */
+  public String nextGapUrl() {
+    return nextGap().map(entry -> url(entry.id())).orElse(url());
+  }
+
   /** Looks after the open section, and then from the start. */
   private Optional<Entry> nextGap() {
     int open = outline.stream().map(Entry::id).toList().indexOf(section.id());
@@ -192,7 +197,7 @@ public record SectionEditor(
   String destination(String button) {
     return switch (button) {
       case "preview" -> reportUrl + "?preview=true";
-      case "gap" -> nextGap().map(entry -> url(entry.id())).orElse(url());
+      case "gap" -> nextGapUrl();
       default ->
           outline.stream()
               .filter(entry -> button.equals(SECTION + entry.id()))

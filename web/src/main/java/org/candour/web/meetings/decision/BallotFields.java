@@ -22,7 +22,6 @@ import org.candour.domain.quorum.vote.Unanimity;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.quorum.vote.VoteVerdict;
 import org.candour.domain.quorum.vote.Voting;
-import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
@@ -78,17 +77,11 @@ record BallotFields(
 
   /** Returns the voting rule that is enforced, if there is one. */
   private Optional<Voting> voting() {
-    return constitution()
-        .map(Constitution::voting)
-        .flatMap(
-            voting ->
-                voting instanceof VotingNotSet unset
-                    ? unset.recommended().filter(rule -> unset.adopted())
-                    : Optional.of(voting));
+    return constitution().map(Constitution::voting).flatMap(Voting::enforced);
   }
 
   private boolean isCounted() {
-    return voting().filter(voting -> !(voting instanceof Unanimity)).isPresent();
+    return voting().filter(Voting::isCounted).isPresent();
   }
 
   /** With no ticks, the form does not say who disagreed, so no votes are recorded. */

@@ -19,7 +19,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.SendingRule;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -52,10 +52,7 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
     ReviewStatus review = view.assessment().review(reviewId).orElseThrow();
     Optional<ReviewDocument> outsideReport =
         ReviewDocument.outsideReport(review.type(), step)
-            .filter(
-                document ->
-                    ReportStatus.of(reviewId, view.history()).state()
-                        != ReportStatus.State.SIGNED_OFF);
+            .filter(document -> !SendingRule.isSignedOff(review, view.history()));
     return new StepDocuments(
         toRead(view, review, step),
         Stream.concat(ReviewDocument.of(review.type()).stream(), outsideReport.stream())

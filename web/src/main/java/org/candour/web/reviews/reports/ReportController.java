@@ -16,6 +16,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
@@ -99,7 +100,8 @@ public class ReportController extends AbstractController {
   }
 
   /**
-   * Submits, signs off, returns or records sending the report, according to the {@code do} field.
+   * Checks, submits, signs off, returns or records sending the report, according to the {@code do}
+   * field.
    */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
@@ -109,6 +111,7 @@ public class ReportController extends AbstractController {
     FormFlow flow = whole(report, null);
     return switch (data.text("do")) {
       case "submit" -> submit(flow, report, data);
+      case "check" -> check(flow, data, data.all("checked"), after -> url(after) + "?preview=true");
       case "sign-off" ->
           execute(flow, report, data, new ReportCommand.SignOffReport(review, submission));
       case "return" ->
@@ -150,6 +153,19 @@ public class ReportController extends AbstractController {
             data,
             options -> reportService.execute(user(), reference, command, options),
             after -> PageResponses.redirectTo(url(after), confirmation(after)));
+  }
+
+  private Response check(
+      FormFlow flow, FormData data, List<String> sections, Function<ReportView, String> next) {
+    ReportCommand command =
+        new ReportCommand.CheckReportText(
+            review, sections, numberOrZero(data.text("record-version")));
+    return flow.refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, "")).toList())
+        .submit(
+            data,
+            options -> reportService.execute(user(), reference, command, options),
+            after -> PageResponses.redirectTo(next.apply(after), FlashMessage.REPORT_CHECKED));
   }
 
   private static FlashMessage confirmation(ReportView report) {
@@ -217,6 +233,15 @@ public class ReportController extends AbstractController {
     if (SectionFlow.hasAnswer(data)) {
       return editor.answer(
           report, data, saver, new ChallengeAnswerForm(caseService, user(), reference), this::open);
+    }
+    if (data.is("do", "check")) {
+      Function<ReportView, String> nextGap =
+          after -> ReportEditorPage.editor(after, id).nextGapUrl();
+      return editor.submit(
+          report,
+          data,
+          saver,
+          (saved, form) -> check(editor.form(saved), form, List.of(id), nextGap));
     }
     if (data.is("do", "submit")) {
       return editor.submit(

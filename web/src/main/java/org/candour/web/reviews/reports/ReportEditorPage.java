@@ -35,7 +35,8 @@ public record ReportEditorPage(
     String warning,
     List<String> recommendations,
     boolean listsActions,
-    SignOffPanel signOff) {
+    SignOffPanel signOff,
+    TextCheckPanel check) {
 
   public static ReportEditorPage of(ReportView report, String id) {
     CaseView view = report.caseView();
@@ -51,7 +52,8 @@ public record ReportEditorPage(
         warning(report),
         section.recommendations().stream().filter(withoutActions::contains).toList(),
         section.template().shows().contains(ReportTemplate.Listing.ACTIONS),
-        SignOffPanel.of(report));
+        SignOffPanel.of(report),
+        TextCheckPanel.of(report));
   }
 
   static List<SectionEditor.Entry> outline(ReportView report) {

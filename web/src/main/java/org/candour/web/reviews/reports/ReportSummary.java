@@ -88,8 +88,9 @@ public record ReportSummary(
     ReportStatus status = ReportStatus.of(review.review(), view.history());
     boolean signs = status.awaitedChair().equals(Optional.of(view.caller().user().person()));
     boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
+    boolean superseded = signedOff && SendingRule.isSuperseded(review, view.history());
     String reading =
-        signedOff && isUnsent(review, template) && view.caller().canActForOthers()
+        signedOff && !superseded && isUnsent(review, template) && view.caller().canActForOthers()
             ? "Send the report"
             : "Read the report";
     String editing =
@@ -104,6 +105,8 @@ public record ReportSummary(
       draft = "Approved outside Candour";
       description =
           "The approved report is on the Documents tab. You do not need to write it here.";
+    } else if (superseded) {
+      description = "The decision has changed since the report was signed off.";
     } else if (sentOutside) {
       draft = Provenance.LABEL;
       description =
@@ -122,13 +125,13 @@ public record ReportSummary(
           case DRAFT -> notNeeded ? "Not needed" : draft;
           case AWAITING_SIGN_OFF -> "Awaiting sign-off";
           case CHANGES_REQUESTED -> "Changes requested";
-          case SIGNED_OFF -> "Signed off";
+          case SIGNED_OFF -> superseded ? "Decision changed" : "Signed off";
         },
         switch (status.state()) {
           case DRAFT -> "grey";
           case AWAITING_SIGN_OFF -> "blue";
           case CHANGES_REQUESTED -> "yellow";
-          case SIGNED_OFF -> "green";
+          case SIGNED_OFF -> superseded ? "yellow" : "green";
         },
         notNeeded
             ? "Your policy does not require this case to be reported to the "

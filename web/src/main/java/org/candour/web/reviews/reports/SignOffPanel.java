@@ -118,7 +118,14 @@ public record SignOffPanel(
   private static String status(ReportView report) {
     if (report.signOff().isPresent()) {
       ReportView.Act signOff = report.signOff().get();
-      return "Signed off by " + signOff.name() + " on " + day(signOff) + ".";
+      return "Signed off by "
+          + signOff.name()
+          + " on "
+          + day(signOff)
+          + "."
+          + (report.isReadyToSend()
+              ? ""
+              : " The decision has changed since, so it needs a new sign-off before it can be sent.");
     }
     if (report.returned().isPresent()) {
       ReportView.Act returned = report.returned().get();
