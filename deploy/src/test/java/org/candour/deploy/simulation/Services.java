@@ -8,6 +8,7 @@ import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
+import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackWorkTrigger;
 import org.candour.application.policy.calendar.DeadlineRecalculator;
@@ -24,6 +25,7 @@ record Services(
     QueryRunner queries,
     AttachmentService attachments,
     PackService packs,
+    PackPdfGenerator packGenerator,
     DeadlineRecalculator deadlines,
     PublicationService publications,
     PartnershipProvisioner provisioner) {
@@ -39,6 +41,7 @@ record Services(
         new QueryRunner(store, cache, clock),
         new AttachmentService(store, cache, clock, storage),
         new PackService(store, cache, clock, storage, new PackWorkTrigger()),
+        new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger()),
         new DeadlineRecalculator(store, cache, clock),
         new PublicationService(store, cache, clock, storage),
         new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock));

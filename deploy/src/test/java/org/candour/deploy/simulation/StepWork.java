@@ -155,8 +155,8 @@ record StepWork(Visit visit) {
       facts.put(id, visit.world().answers().to(visit.view().framework().facts().get(id), Set.of()));
     }
     visit.execute(
-        missing.areOfFurtherSubject()
-            ? new FamilyCommand.RecordSubject(missing.subject(), facts)
+        missing.subject().isPresent()
+            ? new FamilyCommand.RecordSubject(missing.subject().get(), facts)
             : new ReviewCommand.RecordFacts(facts));
     return missing.subject() + " " + facts;
   }

@@ -1,6 +1,5 @@
 package org.candour.application.cases;
 
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -35,13 +34,9 @@ public record Incident(Facts facts) {
     return facts.isYes(Meaning.SUBJECT_HARMED) ? Optional.of("Serious harm") : Optional.empty();
   }
 
-  public Optional<LocalDate> date() {
-    return facts.dayOf(Meaning.SUBJECT_DEATH).or(() -> facts.dayOf(Meaning.INCIDENT_DATE));
-  }
-
-  /** Whether {@link #date} is a recorded date of death. A person can die days after an incident. */
-  public boolean isDatedByDeath() {
-    return facts.dayOf(Meaning.SUBJECT_DEATH).isPresent();
+  /** Returns the date of the incident, in full or in part. It is never a date of death. */
+  public Optional<Value> date() {
+    return facts.dateOf(Meaning.INCIDENT_DATE);
   }
 
   /** Returns the account in a referral's answers, or else its first narrative answer. */

@@ -2,6 +2,7 @@ package org.candour.domain.criteria;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +28,12 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
   /** Starts the stored line of each further subject. No name starts with white space. */
   private static final String NEXT_SUBJECT = "\t";
 
+  /** Orders people by the last word of their name. Anyone with no name comes last. */
+  public static final Comparator<CaseSubject> BY_SURNAME =
+      Comparator.comparing((CaseSubject person) -> person.names.isEmpty())
+          .thenComparing(CaseSubject::surnameFirst)
+          .thenComparing(person -> person.born.orElse(""));
+
   public CaseSubject {
     names = List.copyOf(names);
     others = List.copyOf(others);
@@ -37,7 +44,14 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     this(names, born, List.of());
   }
 
-  /** Returns each subject alone, the first one first. */
+  private String surnameFirst() {
+    String name = names.isEmpty() ? "" : names.get(0);
+    return SearchNormaliser.of(name.substring(name.lastIndexOf(' ') + 1))
+        + "\t"
+        + SearchNormaliser.of(name);
+  }
+
+  /** Returns each subject alone. */
   public List<CaseSubject> everyone() {
     return Stream.concat(Stream.of(new CaseSubject(names, born)), others.stream()).toList();
   }
@@ -64,10 +78,7 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     return new CaseSubject(List.of(), Optional.empty());
   }
 
-  /**
-   * Extracts the subjects from a case's facts, ignoring erased values. If the first has been
-   * erased, the next takes their place.
-   */
+  /** Extracts the subjects from a case's facts, in surname order, ignoring erased values. */
   public static CaseSubject of(Facts facts) {
     if (!facts.hasSeveralSubjects()) {
       return firstOf(facts);
@@ -77,6 +88,7 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
                 isFirstErased(facts) ? Stream.<Facts>empty() : Stream.of(facts),
                 facts.others().values().stream().map(facts::ofFurtherSubject))
             .map(CaseSubject::firstOf)
+            .sorted(BY_SURNAME)
             .toList();
     return new CaseSubject(
         people.get(0).names, people.get(0).born, people.subList(1, people.size()));

@@ -17,8 +17,10 @@ import org.candour.domain.time.EventTime;
  */
 public record Facts(
     Map<String, Value> values, Map<String, Map<String, Value>> others, Meanings meanings) {
-  /** The member id of the first subject. */
-  public static final String FIRST_SUBJECT = "subject";
+  /**
+   * The member id of the first subject. It is not inlined, so the architecture test sees each use.
+   */
+  public static final String FIRST_SUBJECT = String.valueOf("subject");
 
   public Facts {
     values = Map.copyOf(values);
@@ -103,7 +105,30 @@ public record Facts(
     return !others.isEmpty();
   }
 
-  /** Returns each subject's facts by member id, as if the case were about them alone. */
+  /** Whether there are several subjects, and each has their own answer to a fact. */
+  public boolean isAnsweredForEach(String fact) {
+    if (others.isEmpty() || (Meanings.FAMILY_DETAILS.contains(fact) && !values.containsKey(fact))) {
+      return false;
+    }
+    Meaning meaning = meanings.of(fact);
+    return meaning == Meaning.INCIDENT_DATE
+        ? values.containsKey(fact)
+        : !meaning.isShared() && others.values().stream().allMatch(own -> own.containsKey(fact));
+  }
+
+  /** Returns what may be said of each subject: {@link #bySubject} without another person's date. */
+  public Map<String, Facts> statedBySubject() {
+    Map<String, Value> undated = new HashMap<>(values);
+    idsOf(Meaning.INCIDENT_DATE).forEach(undated::remove);
+    Map<String, Facts> subjects = bySubject();
+    others.forEach((member, own) -> subjects.put(member, ofFurtherSubject(undated).with(own)));
+    return subjects;
+  }
+
+  /**
+   * Returns each subject's facts by member id, as the rules read them. If no date of the incident
+   * was entered for someone, their deadlines count from the case's.
+   */
   public Map<String, Facts> bySubject() {
     Map<String, Facts> subjects = new LinkedHashMap<>();
     subjects.put(FIRST_SUBJECT, new Facts(values, Map.of(), meanings));

@@ -15,8 +15,7 @@ public record Meanings(Map<String, Meaning> declared, Map<String, List<String>> 
   public static final Meanings UNDECLARED = new Meanings(Map.of(), Map.of());
 
   /** The ids under which a further subject's family details join their facts. */
-  private static final Set<String> FAMILY_DETAILS =
-      Set.of("name", "also-known-as", "born", "died-on");
+  static final Set<String> FAMILY_DETAILS = Set.of("name", "also-known-as", "born", "died-on");
 
   public Meanings {
     declared = Map.copyOf(declared);

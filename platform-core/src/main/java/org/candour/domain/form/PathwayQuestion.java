@@ -177,8 +177,15 @@ public record PathwayQuestion(
     return isAsked() && concerns(option, facts);
   }
 
-  /** Returns whether its conditions are met, even if something has replaced it. */
+  /**
+   * Returns whether it needs an answer, even if something has replaced it. One answer cannot speak
+   * for several subjects.
+   */
   public boolean concerns(String option, Facts facts) {
+    return !facts.isAnsweredForEach(field.id()) && meetsConditions(option, facts);
+  }
+
+  public boolean meetsConditions(String option, Facts facts) {
     return (onlyFor.isEmpty() || onlyFor.contains(option))
         && onlyWhen.map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true);
   }

@@ -152,7 +152,7 @@ public record CaseVisibilityFilter(
     return Stream.concat(
             CaseSubject.of(now.facts()).everyone().stream()
                 .flatMap(subject -> subject.names().stream()),
-            family(reader, now).relatives().stream().flatMap(relative -> relative.name().stream()))
+            family(reader, now).members().stream().flatMap(relative -> relative.name().stream()))
         .distinct()
         .toList();
   }

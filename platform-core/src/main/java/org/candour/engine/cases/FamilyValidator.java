@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.FamilyEvent;
@@ -61,17 +62,18 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
       }
     } else if (!added && event.answers().isEmpty()) {
       refuse("details", "Enter at least one detail to change.");
-    } else if (isDeathOfFirstSubject(event)) {
-      Deaths.DETAILS.forEach(
-          field ->
-              result.addViolation(
-                  field.validate(event.answers().getOrDefault(field.id(), new Value.NotKnown()))));
-      validateDates(family.after(event).member(event.member()).orElseThrow());
-    } else if (hasValidAnswers(event) && !event.member().equals(Family.SUBJECT)) {
+} else if (isDeathOfFirstSubject(event)) {
+Deaths.DETAILS.forEach(field -> result.addViolation(field.validate(event.answers().getOrDefault(field.id(), new Value.NotKnown()))));
+validateDates(family.after(event).member(event.member()).orElseThrow());
+    } else if (hasValidAnswers(event)) {
       Family changed = family.after(event);
-      FamilyMember relative = changed.member(event.member()).orElseThrow();
-      validateRelationships(relative, changed);
-      validateDates(relative);
+      FamilyMember member = changed.member(event.member()).orElseThrow();
+      if (!member.isSubject()) {
+        validateRelationships(member, changed);
+        validateDates(member);
+      } else if (event.answers().containsKey(FamilyFields.DIED_ON) && member.diedOn().isPresent()) {
+        validateDeathOfFirst(changed);
+      }
     }
   }
 
@@ -79,6 +81,19 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
     return event.member().equals(Facts.FIRST_SUBJECT)
         && event.answers().keySet().equals(Deaths.WITHDRAWAL.keySet())
         && DeathEntries.agreesWithFacts(event, context);
+}
+
+  private void validateDeathOfFirst(Family changed) {
+    Facts facts = context.assessment().facts();
+    if (!Family.saysDied(facts)
+        && facts
+            .idsOf(Meaning.SUBJECT_DIED)
+            .anyMatch(id -> facts.meanings().isNo(id, facts.of(id)))) {
+      refuse(
+          FamilyFields.DIED_ON,
+          "The case details say that this person has not died. Change that answer, or remove the date of death.");
+    }
+    validateDates(changed.withFacts(facts, context.framework()).subject());
   }
 
   private boolean hasValidAnswers(FamilyEvent event) {

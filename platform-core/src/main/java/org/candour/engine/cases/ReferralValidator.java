@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Answer;
@@ -161,6 +162,22 @@ public final class ReferralValidator {
   static final class AnswerSetValidator {
     private AnswerSetValidator() {}
 
+    /** A question that each subject answers in their own details is satisfied by any of them. */
+    private static Optional<Reason> validateForSubjects(
+        PathwayQuestion question, Map<String, Value> answers, Facts facts) {
+      if (question.isAnswered(answers)) {
+        return question.validate(answers);
+      }
+      if (question.mustBe().isEmpty()
+          || facts.bySubject().values().stream()
+              .anyMatch(own -> question.validate(own.values()).isEmpty())) {
+        return Optional.empty();
+      }
+      return question
+          .validate(facts.values())
+          .map(reason -> reason.withRemedy("Answer it for each subject in the case details."));
+    }
+
     /** Released clients send a decision without the criteria that it newly asks again. */
     static void validateDecision(
         Step.Decision step,
@@ -193,6 +210,9 @@ public final class ReferralValidator {
         Map<String, Value> answers,
         org.candour.domain.criteria.Facts facts,
         ValidationResult result) {
+      questions.stream()
+          .filter(a -> facts.isAnsweredForEach(a.field().id()) && a.meetsConditions(option, facts))
+          .forEach(a -> result.addViolation(validateForSubjects(a, answers, facts)));
       questions.stream()
           .filter(a -> a.concerns(option, facts))
           .forEach(

@@ -31,10 +31,25 @@ final class ReplacedFactValidator {
             (id, value) -> {
               Field fact = context.framework().facts().get(id);
               Value recorded = before.of(id).open();
+              if (fact != null
+                  && isStep(event)
+                  && before.isAnsweredForEach(id)
+                  && !recorded.equals(value.open())) {
+                result.addNewestRequirement(
+                    Reason.input(id, "Each subject has their own answer to “" + fact.label() + "”.")
+                        .withRemedy("Leave it out here, and change it in the case details."),
+                    "The answer to “"
+                        + fact.label()
+                        + "” was recorded only for the person who was referred first.");
+              }
               if (fact != null && isCoded(recorded) && !recorded.equals(value.open())) {
                 validate(fact, recorded, context, result);
               }
             });
+  }
+
+  private static boolean isStep(JournalEvent event) {
+    return !(event instanceof FactsRecorded || event instanceof ReviewOpened);
   }
 
   private static boolean isCoded(Value value) {

@@ -106,15 +106,18 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
     List<Contact> all = new ArrayList<>(people);
     all.replaceAll(
         person ->
-            person.id().equals(Family.SUBJECT)
-                ? new Contact(
-                    person.id(),
-                    family.subject().displayName(),
-                    person.description(),
-                    person.listedAt(),
-                    person.doNotContact(),
-                    person.details())
-                : person);
+            family
+                .member(person.id())
+                .map(
+                    member ->
+                        new Contact(
+                            person.id(),
+                            family.distinctName(member),
+                            family.relationshipOf(member),
+                            person.listedAt(),
+                            person.doNotContact(),
+                            person.details()))
+                .orElse(person));
     if (family.firstErased()) {
       all.removeIf(person -> person.id().equals(Family.SUBJECT));
     } else if (person(Family.SUBJECT).isEmpty()) {
@@ -142,7 +145,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
             member ->
                 new Contact(
                     id,
-                    member.displayName(),
+                    family.distinctName(member),
                     family.relationshipOf(member),
                     sequence,
                     member.doNotContact(),

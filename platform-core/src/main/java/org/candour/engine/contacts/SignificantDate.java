@@ -57,8 +57,8 @@ public record SignificantDate(LocalDate day, String description) {
     Contacts contacts = Contacts.of(Journal.of(journal), facts.meanings());
     for (FamilyMember member : family.members()) {
       String name =
-          member.isSubject()
-              ? member.name().orElse("the subject")
+          family.isAnySubject(member) && member.name().isEmpty()
+              ? "the subject"
               : family.nameWithRelationship(member);
       add(dates, member.born(), (member.isUnborn() ? "Due date of " : "Birthday of ") + name);
       add(dates, member.diedOn(), "Anniversary of the death of " + name);
@@ -69,8 +69,8 @@ public record SignificantDate(LocalDate day, String description) {
               .map(person -> person.details().get(ContactFields.DATE_TO_AVOID)),
           "Date to avoid for " + name);
     }
-    facts
-        .valuesOf(Meaning.INCIDENT_DATE)
+    facts.bySubject().values().stream()
+        .flatMap(own -> own.valuesOf(Meaning.INCIDENT_DATE))
         .forEach(day -> add(dates, Optional.of(day), "Anniversary of the incident"));
     return dates;
   }

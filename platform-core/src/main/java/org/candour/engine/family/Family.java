@@ -22,7 +22,9 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 
 /**
- * The subject of a case with their family and household.
+ * The subjects of a case with their families and households. Entries store a first subject and list
+ * the others among the relatives, so read people through {@link #subjects} and {@link
+ * #nonSubjects}.
  *
  * @param relatives everyone but the subject, in the order they were added
  * @param furtherSubjects the facts of the relatives who are also subjects, by member id
@@ -198,14 +200,83 @@ public record Family(
     return facts.dateOf(Meaning.SUBJECT_DEATH).orElseGet(Value.NotKnown::new);
   }
 
-  /** Returns every subject who has not been erased, the first one first. */
+  /** Returns every subject who has not been erased, in surname order. */
   public List<FamilyMember> subjects() {
-    return members().stream().skip(firstErased ? 1 : 0).filter(this::isAnySubject).toList();
+    return members().stream()
+        .skip(firstErased ? 1 : 0)
+        .filter(this::isAnySubject)
+        .sorted(Comparator.comparing(FamilyMember::identity, CaseSubject.BY_SURNAME))
+        .toList();
   }
 
-  /** Returns the subject after whom the case is named: the first who has not been erased. */
-  public FamilyMember leadingSubject() {
-    return subjects().stream().findFirst().orElse(subject);
+  /** Returns everyone who is not a subject, in the order they were added. */
+  public List<FamilyMember> nonSubjects() {
+    return relatives.stream().filter(member -> !isAnySubject(member)).toList();
+  }
+
+  /**
+   * Whether the case has several subjects, counting one whose name has been erased from its facts.
+   */
+  public boolean hasSeveralSubjects() {
+    return !furtherSubjects.isEmpty();
+  }
+
+  /** Whether a person can be removed, or stop being a subject. The case's own facts cannot. */
+  public boolean canRemove(FamilyMember member) {
+    return !member.isSubject();
+  }
+
+  /**
+   * Whether the record leaves open whose relative someone is, because it names nobody and there is
+   * a choice.
+   */
+  public boolean hasUnstatedLink(FamilyMember member) {
+    return furtherSubjects.size() > (isAnySubject(member) ? 1 : 0)
+        && member.statedLinks().size() < member.links().size();
+  }
+
+  /**
+   * Returns the relationships that may be shown. If the subjects are all siblings, it does not
+   * matter whom one names.
+   */
+  public List<FamilyMember.Link> linksOf(FamilyMember member) {
+    return hasUnstatedLink(member) && !subjectsAreSiblings()
+        ? member.statedLinks()
+        : member.links();
+  }
+
+  private boolean subjectsAreSiblings() {
+    return relatives.stream()
+        .filter(this::isAnySubject)
+        .allMatch(
+            member ->
+                toSubject(member)
+                    .filter(found -> found.kind() == Relationship.Kind.SIBLING)
+                    .isPresent());
+  }
+
+  /**
+   * Returns a subject's name, with their date of birth or else a number if another has the same
+   * name.
+   */
+  public String distinctName(FamilyMember person) {
+    String name = person.displayName();
+    List<FamilyMember> namesakes =
+        members().stream()
+            .filter(other -> isAnySubject(other) && other.displayName().equals(name))
+            .toList();
+    if (person.name().isEmpty() || namesakes.size() < 2 || !namesakes.contains(person)) {
+      return name;
+    }
+    return name
+        + person
+            .born()
+            .filter(
+                born ->
+                    namesakes.stream().filter(other -> other.born().equals(person.born())).count()
+                        == 1)
+            .map(born -> " (born " + born.displayText() + ")")
+            .orElse(" (" + (namesakes.indexOf(person) + 1) + ")");
   }
 
   /** Whether a member is the first subject or a further one. */
@@ -246,9 +317,9 @@ public record Family(
     return members().stream().filter(member -> member.id().equals(id)).findFirst();
   }
 
-  /** Returns the relatives with those in the household first. */
+  /** Returns everyone who is not a subject, with those in the household first. */
   public List<FamilyMember> householdFirst() {
-    return relatives.stream()
+    return nonSubjects().stream()
         .sorted(Comparator.comparing(relative -> !relative.inHousehold()))
         .toList();
   }
@@ -260,9 +331,9 @@ public record Family(
         : FamilyFields.ofRelative(othersThan(member));
   }
 
-  /** Returns the people to whom a member can be related, the subject first. */
+  /** Returns the people to whom a member can be related, the subjects first. */
   public List<Option> othersThan(String member) {
-    return members().stream()
+    return Stream.concat(subjects().stream(), nonSubjects().stream())
         .filter(other -> !other.id().equals(member))
         .map(other -> new Option(other.id(), nameWithRelationship(other)))
         .toList();
@@ -270,8 +341,10 @@ public record Family(
 
   /** Returns text such as "Leanne Hartwell (mother)", which tells namesakes apart. */
   public String nameWithRelationship(FamilyMember member) {
-    if (member.isSubject()) {
-      return member.name().orElse("The subject of the review");
+    if (isAnySubject(member)) {
+      return member.name().isPresent() || !member.isSubject()
+          ? distinctName(member)
+          : "The subject of the review";
     }
     String relationship = relationshipOf(member);
     boolean startsWithName =
@@ -284,8 +357,20 @@ public record Family(
         + ")";
   }
 
-  /** Describes a member from the subject's point of view, such as "Mother’s partner". */
+  /**
+   * Describes a member, such as "Mother’s partner", or "Son of Walter Finch" if it matters whose.
+   */
   public String relationshipOf(FamilyMember member) {
+    if (isAnySubject(member)) {
+      return "Subject of review";
+    }
+    return hasSeveralSubjects()
+        ? new Relatives(this).describe(member)
+        : relationshipToFirst(member);
+  }
+
+  /** Describes a member from the first subject's point of view. */
+  public String relationshipToFirst(FamilyMember member) {
     if (member.isSubject()) {
       return "Subject of review";
     }
@@ -297,7 +382,7 @@ public record Family(
 
   /** Describes each recorded relationship, such as "Leanne Hartwell’s former partner". */
   public List<String> relationshipsOf(FamilyMember member) {
-    return member.links().stream()
+    return linksOf(member).stream()
         .flatMap(link -> member(link.to()).map(other -> describe(link, other)).stream())
         .toList();
   }

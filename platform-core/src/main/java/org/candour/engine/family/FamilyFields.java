@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -94,16 +95,27 @@ public final class FamilyFields {
           ETHNICITY, Meaning.SUBJECT_ETHNICITY,
           DISABILITY, Meaning.SUBJECT_DISABILITY);
 
+  private static final Field DATE_OF_DEATH =
+      field(DIED_ON, "Date of death", "The year alone is enough", FieldKind.DAY);
+  private static final Field NO_CONTACT =
+      field(DO_NOT_CONTACT, "Do not contact", "", FieldKind.YES_NO);
+  private static final List<Field> OF_SUBJECT =
+      Stream.concat(COMMON.stream(), Stream.of(DATE_OF_DEATH, NO_CONTACT)).toList();
+
   private FamilyFields() {}
 
   /** Returns every detail of the subject. Their name and date of birth are facts of the case. */
   public static List<Field> ofSubject() {
-    return COMMON;
+    return OF_SUBJECT;
   }
 
   /** Returns the details of the subject that the framework does not already ask for as facts. */
   public static List<Field> ofSubject(Framework framework) {
-    return COMMON.stream().filter(field -> factFor(field.id(), framework).isEmpty()).toList();
+    boolean asksDeath = framework.factMeaning(Meaning.SUBJECT_DEATH).isPresent();
+    return OF_SUBJECT.stream()
+        .filter(field -> !(asksDeath && field.equals(DATE_OF_DEATH)))
+        .filter(field -> factFor(field.id(), framework).isEmpty())
+        .toList();
   }
 
   /** Returns the framework's fact that holds a detail of the subject, if it has one. */
@@ -142,14 +154,14 @@ public final class FamilyFields {
                         new Option("living", "Living"),
                         new Option(UNBORN, "Unborn"),
                         new Option(DIED, "Died"))),
-                field(DIED_ON, "Date of death", "The year alone is enough", FieldKind.DAY),
+                DATE_OF_DEATH,
                 field(
                     HOUSEHOLD,
                     "In the same household",
                     "At the time of the incident",
                     FieldKind.YES_NO)));
     fields.addAll(COMMON);
-    fields.add(field(DO_NOT_CONTACT, "Do not contact", "", FieldKind.YES_NO));
+    fields.add(NO_CONTACT);
     return List.copyOf(fields);
   }
 

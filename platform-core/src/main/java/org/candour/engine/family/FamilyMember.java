@@ -181,6 +181,17 @@ public record FamilyMember(String id, Map<String, Value> details) {
         .toList();
   }
 
+  /** Returns the relationships that name the other person. */
+  List<Link> statedLinks() {
+    return Stream.of(
+            link(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO)
+                .filter(link -> details.containsKey(FamilyFields.RELATED_TO)),
+            link(FamilyFields.SECOND_RELATIONSHIP, FamilyFields.SECOND_RELATED_TO)
+                .filter(link -> details.containsKey(FamilyFields.SECOND_RELATED_TO)))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
   /** Returns the names and date of birth, for search and for matching people across cases. */
   public CaseSubject identity() {
     Stream<String> aliases = otherNames().stream().flatMap(all -> Arrays.stream(all.split(";")));

@@ -3,6 +3,7 @@ package org.candour.engine.family;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What one person is to another: Leanne is the {@link #MOTHER} of Evie. */
@@ -75,6 +76,24 @@ public enum Relationship {
   /** Returns the parent to whom {@link #kind} applies: a mother's partner is joined to her. */
   Optional<Sex> throughParent() {
     return Optional.ofNullable(throughParent);
+  }
+
+  /** Returns what the other person is in return: a mother's daughter, son or child. */
+  Relationship inverse(Optional<Sex> other) {
+    if (throughParent != null) {
+      return kind == Kind.CHILD ? this : OTHER_RELATIVE;
+    }
+    return switch (kind) {
+      case PARENT -> other.map(known -> bySex(known, DAUGHTER, SON, CHILD)).orElse(CHILD);
+      case CHILD -> other.map(known -> bySex(known, MOTHER, FATHER, PARENT)).orElse(PARENT);
+      case SIBLING -> other.map(known -> bySex(known, SISTER, BROTHER, SIBLING)).orElse(SIBLING);
+      default -> this == CARER ? UNRELATED : this;
+    };
+  }
+
+  private static Relationship bySex(
+      Sex sex, Relationship female, Relationship male, Relationship either) {
+    return Stream.of(female, male).filter(word -> word.sex == sex).findFirst().orElse(either);
   }
 
   static Optional<Relationship> of(String id) {

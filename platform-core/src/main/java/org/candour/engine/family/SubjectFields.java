@@ -25,9 +25,23 @@ import org.candour.domain.rule.Reason;
  * shares those with the first until they are given their own.
  */
 public record SubjectFields(Framework framework) {
-  /** Whether a fact describes the incident, so that it starts as the first subject's. */
+  /**
+   * Whether a fact is the case's, so that it holds for each subject who has no answer of their own.
+   */
   public static boolean isShared(Field fact) {
-    return fact.meaning().isShared();
+    return fact.meaning().isShared() && fact.meaning() != Meaning.INCIDENT_DATE;
+  }
+
+  /**
+   * Returns a new subject's answers, with a date of the incident that was left blank as "not
+   * known".
+   */
+  public static Map<String, Value> withOwnDate(List<Field> asked, Map<String, Value> answers) {
+    Map<String, Value> own = new HashMap<>(answers);
+    asked.stream()
+        .filter(fact -> fact.meaning() == Meaning.INCIDENT_DATE)
+        .forEach(fact -> own.putIfAbsent(fact.id(), new Value.NotKnown()));
+    return own;
   }
 
   /** Returns the facts that can be recorded for a further subject, in the framework's order. */
@@ -38,7 +52,7 @@ public record SubjectFields(Framework framework) {
   /** Returns the ids of the facts that describe one person, and that subjects never share. */
   public Stream<String> own() {
     return Stream.concat(
-            all().stream().filter(fact -> !isShared(fact)),
+            all().stream().filter(fact -> !fact.meaning().isShared()),
             framework.facts().values().stream().filter(this::isDetail))
         .map(Field::id);
   }

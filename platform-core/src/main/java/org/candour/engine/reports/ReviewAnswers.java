@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -42,7 +43,15 @@ public record ReviewAnswers(
     Field fact = framework.facts().get(id);
     return fact == null
         ? quotable(template).filter(answer -> answer.field().id().equals(id))
-        : Stream.ofNullable(facts.values().get(id))
+        : facts
+            .recordedValue(id)
+            .or(
+                () ->
+                    facts.bySubject().values().stream()
+                        .map(own -> own.of(id))
+                        .filter(own -> !(own instanceof Value.NotKnown))
+                        .findFirst())
+            .stream()
             .map(value -> new ReviewAnswer(fact, value, ReviewAnswer.Origin.FACT, "", 0));
   }
 

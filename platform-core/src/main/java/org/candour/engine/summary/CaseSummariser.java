@@ -95,7 +95,7 @@ public final class CaseSummariser {
             .filter(action -> action.review().equals(review.review()))
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
             .toList(),
-        CaseSubject.of(assessment.facts()).others().size(),
+        CaseSubject.of(assessment.facts()).everyone().size() - 1,
         conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
         route(review));
   }

@@ -12,10 +12,9 @@ import org.candour.domain.pathway.Step;
 /**
  * The unknown facts that would say whether a step applies.
  *
- * @param subject the member id of the person whose facts they are; the first subject's for a fact
- *     of the case
+ * @param subject the member id of the person whose facts they are; empty for facts of the case
  */
-public record MissingFacts(String subject, List<String> ids) {
+public record MissingFacts(Optional<String> subject, List<String> ids) {
 
   /** Returns the first that can be supplied together; empty if the step lacks none. */
   public static Optional<MissingFacts> of(Step step, Facts facts) {
@@ -34,8 +33,8 @@ public record MissingFacts(String subject, List<String> ids) {
     Map<String, Value> own = facts.others().getOrDefault(subject, Map.of());
     List<String> ofCase = unknown.stream().filter(id -> !own.containsKey(id)).toList();
     return ofCase.isEmpty()
-        ? new MissingFacts(subject, unknown)
-        : new MissingFacts(Facts.FIRST_SUBJECT, ofCase);
+        ? new MissingFacts(Optional.of(subject), unknown)
+        : new MissingFacts(Optional.empty(), ofCase);
   }
 
   private static List<String> unknown(Criterion condition, Facts person) {
@@ -48,9 +47,5 @@ public record MissingFacts(String subject, List<String> ids) {
         .distinct()
         .sorted()
         .toList();
-  }
-
-  public boolean areOfFurtherSubject() {
-    return !subject.equals(Facts.FIRST_SUBJECT);
   }
 }

@@ -420,7 +420,7 @@ class CaseTasksTest {
     assertThat(
             MissingFacts.of(
                 c.assessment().reviews().get(0).steps().get(0).step(), c.assessment().facts()))
-        .contains(new MissingFacts("relative-1", List.of("disputed")));
+        .contains(new MissingFacts(Optional.of("relative-1"), List.of("disputed")));
   }
 
   @Test

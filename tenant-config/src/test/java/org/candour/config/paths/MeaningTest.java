@@ -173,7 +173,12 @@ class MeaningTest {
         Family.of(driver.journal(), Instant.MAX).withFacts(facts, framework).members(),
         facts.bySubject().values().stream()
             .map(Incident::new)
-            .map(incident -> List.of(incident.harm(), incident.date(), incident.isDatedByDeath()))
+            .map(
+                incident ->
+                    List.of(
+                        incident.harm(),
+                        incident.date(),
+                        incident.facts().dateOf(Meaning.SUBJECT_DEATH)))
             .toList());
   }
 

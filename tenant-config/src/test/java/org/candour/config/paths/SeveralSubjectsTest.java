@@ -72,6 +72,7 @@ class SeveralSubjectsTest {
           referral: { rule: NS-G-01, facts: [child-name, born, incident-on, died, in-care] }
           steps:
             returns: { duty: Return sent, who: each involved agency, rule: NS-G-01, within: 5 days, of: referral }
+            check: { duty: Death checked, who: manager, rule: NS-G-01, asks: { died: { must be: yes, rule: NS-G-01 } } }
       """);
   private static final Value YES = new Value.YesNo(true);
   private static final Value NO = new Value.YesNo(false);
@@ -219,7 +220,7 @@ class SeveralSubjectsTest {
     for (int number = 1; number < 12; number++) {
       String id = Family.relativeId(number);
       driver.does(
-          relative(id, "Resident " + number, "2012-01-01"),
+          relative(id, "Resident Smith" + number, "2012-01-01"),
           new FamilyEvent.SubjectRecorded(id, Map.of()));
     }
     CaseSubject all = CaseSubject.of(driver.assessment().facts());
@@ -243,5 +244,20 @@ class SeveralSubjectsTest {
         .isEqualTo("Jayden Reed, born 1 May 2020; Kayden Reed, born 1 May 2020");
     assertThat(seen.bySubject().values())
         .allMatch(person -> person.of("in-care") instanceof Value.NotKnown);
+  }
+
+  @Test
+  void a_step_reads_each_subjects_own_answer_and_takes_none_for_them_all() {
+    CaseDriver driver = withTwin(referred(NO, NO), Map.of("died", NO));
+    assertThat(driver.refused(checked(Map.of()))).contains("for each subject");
+
+    driver.does(new FamilyEvent.SubjectRecorded(SIBLING, Map.of("died", YES)));
+    assertThat(driver.refused(checked(Map.of("died", YES))))
+        .contains("Each subject has their own answer");
+    assertThat(driver.does(checked(Map.of())).facts().of("died")).isEqualTo(NO);
+  }
+
+  private static JournalEvent checked(Map<String, Value> answers) {
+    return new ProgressEvent.StepDone(REVIEW, "check", Optional.empty(), Optional.empty(), answers);
   }
 }

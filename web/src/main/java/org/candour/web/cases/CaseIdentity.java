@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,10 +14,12 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.progress.ReviewProgress;
 
 /**
@@ -29,8 +30,6 @@ import org.candour.engine.progress.ReviewProgress;
  * @param matter whether it is a matter, whose pages must not call it a case
  */
 public record CaseIdentity(String name, List<Detail> details, boolean matter) {
-
-  private static final int MOST_SUBJECTS_SHOWN = 3;
 
   /** One labelled value in the banner. */
   public record Detail(String label, String value) {}
@@ -72,13 +71,7 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     add(details, "Also known as", subject.names().stream().skip(1), ", ");
     add(details, "Date of birth", subject.born().map(born -> born + age(view)).stream(), "");
     addReview(details, view);
-    add(
-        details,
-        "Incident",
-        Stream.concat(
-            new Incident(facts).harm().stream(),
-            new Incident(facts).date().map(CaseDates::brief).stream()),
-        ", ");
+    addHarm(details, SubjectView.all(view).get(0), view);
     return new CaseIdentity(
         subject.names().stream().findFirst().orElse(view.title()), details, false);
   }
@@ -86,30 +79,42 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
   private static CaseIdentity ofSeveral(CaseView view) {
     List<SubjectView> subjects = SubjectView.all(view);
     List<Detail> details = new ArrayList<>();
-    if (subjects.size() <= MOST_SUBJECTS_SHOWN) {
-      LocalDate today = LondonTime.dayOf(view.assessment().about());
-      subjects.forEach(subject -> details.add(ageAndHarm(subject, today)));
-    } else {
-      details.add(new Detail("Subjects", subjects.size() + " people, listed in the case details"));
-    }
     addReview(details, view);
-    String names = CaseSubject.of(view.assessment().facts()).label();
-    return new CaseIdentity(names.isEmpty() ? view.title() : names, details, false);
+    boolean named = subjects.stream().anyMatch(subject -> subject.member().name().isPresent());
+    return new CaseIdentity(
+        named
+            ? SubjectView.heading(subjects, LondonTime.dayOf(view.assessment().about()))
+            : view.title(),
+        details,
+        false);
   }
 
-  /** Returns, for example, "Evie, born 14 May 2024" over "Age 2, serious harm". */
-  private static Detail ageAndHarm(SubjectView subject, LocalDate today) {
-    Optional<String> age = subject.age(today);
+  private static void addHarm(List<Detail> details, SubjectView subject, CaseView view) {
     Incident incident = new Incident(subject.facts());
-    Optional<String> harm = incident.harm().filter(kind -> age.isEmpty() || !incident.wasDeath());
-    String value =
-        Stream.concat(age.stream(), harm.stream())
-            .collect(Collectors.joining(", "))
-            .toLowerCase(Locale.UK);
-    return new Detail(
-        subject.member().firstName().orElse(subject.name())
-            + subject.birth().map(", "::concat).orElse(""),
-        value.isEmpty() ? "Subject of the review" : Sentence.capitalise(value));
+    FamilyMember person = subject.member();
+    if (person.diedOn().isEmpty()) {
+      add(
+          details,
+          "Incident",
+          Stream.concat(
+              incident.harm().filter(harm -> !person.hasDied()).stream(),
+              incident.date().map(CaseIdentity::brief).stream()),
+          ", ");
+    }
+    if (person.hasDied()) {
+      details.add(
+          new Detail(
+              "Died",
+              person
+                  .diedOn()
+                  .map(CaseIdentity::brief)
+                  .orElse(view.isLimited() ? "Yes" : "Date not known")));
+    }
+  }
+
+  /** Returns a full or partial date in its short form. */
+  public static String brief(Value date) {
+    return date.moment().map(when -> CaseDates.brief(when.day())).orElseGet(date::displayText);
   }
 
   private static void addReview(List<Detail> details, CaseView view) {
@@ -128,13 +133,14 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     }
   }
 
-  /** The age of a person who died is their age at the incident. */
+  /** The age of a person who died is their age at death, if that is known. */
   private static String age(CaseView view) {
     Facts facts = view.assessment().facts();
-    boolean died = new Incident(facts).wasDeath();
+    FamilyMember subject = view.family().subjects().get(0);
+    boolean died = subject.hasDied();
     Optional<LocalDate> on =
         died
-            ? new Incident(facts).date()
+            ? subject.diedOn().flatMap(Value::moment).map(EventTime::day)
             : Optional.of(LondonTime.dayOf(view.assessment().about()));
     return facts
         .dayOf(Meaning.SUBJECT_BIRTH)

@@ -1,14 +1,13 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
-import org.candour.engine.family.SubjectFields;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -27,11 +26,12 @@ public record KnownFactsPage(
   /**
    * One of several subjects.
    *
-   * @param facts their own facts, where those are not the first subject's
+   * @param facts their own facts
    * @param duties the outstanding tasks that are about them
    * @param change the URL for changing their facts; empty if there is none
    */
   public record Subject(
+      String id,
       String name,
       String summary,
       List<AnswerLine> facts,
@@ -48,6 +48,7 @@ public record KnownFactsPage(
     List<Field> fields =
         view.framework().facts().values().stream()
             .filter(field -> view.assessment().facts().recordedValue(field.id()).isPresent())
+            .filter(field -> !isPersonal(field, view))
             .toList();
     List<SubjectView> subjects = SubjectView.all(view);
     // A further subject keeps their own section after the first has been erased.
@@ -62,19 +63,31 @@ public record KnownFactsPage(
             : List.of());
   }
 
+  /** Whether a fact is listed under each subject, because it is their own or they differ in it. */
+  private static boolean isPersonal(Field fact, CaseView view) {
+    Facts facts = view.assessment().facts();
+    return facts.isAnsweredForEach(fact.id())
+        || facts.bySubject().values().stream()
+            .anyMatch(own -> !own.of(fact.id()).equals(facts.of(fact.id())));
+  }
+
   private static Subject subject(CaseView view, SubjectView subject, CaseHeader head) {
     String member = subject.member().id();
-    Map<String, Value> own = view.assessment().facts().others().getOrDefault(member, Map.of());
+    Facts own = subject.facts();
     List<Field> fields =
-        new SubjectFields(view.framework())
-            .all().stream()
-                .filter(field -> !(new Facts(own).of(field.id()) instanceof Value.NotKnown))
-                .toList();
-    boolean changes = FamilyPermissions.canChange(view) && !subject.member().isSubject();
+        view.framework().facts().values().stream()
+            .filter(
+                field -> isPersonal(field, view) && !(own.of(field.id()) instanceof Value.NotKnown))
+            .filter(
+                field ->
+                    !field.meaning().namesSubject() && field.meaning() != Meaning.SUBJECT_BIRTH)
+            .toList();
+    boolean changes = FamilyPermissions.canChange(view);
     return new Subject(
+        member,
         subject.name(),
         subject.summary(),
-        AnswerLine.of(fields, own),
+        AnswerLine.of(fields, own.values()),
         subject.duties(view).stream().map(duty -> duty.step().taskName()).toList(),
         changes ? head.base() + Urls.of("family", "members", member, "subject") : "",
         tested(view, subject));

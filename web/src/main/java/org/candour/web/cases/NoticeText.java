@@ -26,14 +26,14 @@ public final class NoticeText {
   private static Stream<String> about(StepStatus notice, CaseView view) {
     return notice.subjects().stream()
         .flatMap(id -> view.family().member(id).stream())
-        .map(subject -> about(subject, notice));
+        .map(subject -> about(subject, view.family().distinctName(subject), notice));
   }
 
-  private static String about(FamilyMember subject, StepStatus notice) {
+  private static String about(FamilyMember subject, String name, StepStatus notice) {
     EventTime known = notice.schedule().deaths().get(subject.id());
     if (known == null) {
       return "About "
-          + subject.displayName()
+          + name
           + (subject.hasDied() && !notice.isDone() ? ", who has died." : ".");
     }
     String date =
@@ -42,7 +42,7 @@ public final class NoticeText {
             .map(day -> (day instanceof Value.Partly ? " in " : " on ") + day.displayText())
             .orElse("");
     return "About the death of "
-        + subject.displayName()
+        + name
         + date
         + ", which became known on "
         + LondonTime.format(known.day())

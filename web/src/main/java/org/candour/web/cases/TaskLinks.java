@@ -75,8 +75,8 @@ public record TaskLinks(CaseView view) {
 
   private String detailsPath(Task task) {
     return MissingFacts.of(status(task).step(), view.assessment().facts())
-        .filter(MissingFacts::areOfFurtherSubject)
-        .map(missing -> Urls.of("family", "members", missing.subject(), "subject"))
+        .flatMap(MissingFacts::subject)
+        .map(subject -> Urls.of("family", "members", subject, "subject"))
         .orElse("/facts");
   }
 

@@ -3,12 +3,15 @@ package org.candour.web.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.WordForm;
+import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -18,9 +21,12 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.overview.CaseOverviewBuilder;
 import org.candour.web.cases.overview.LimitedCasePage;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.AnswerLine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -62,14 +68,56 @@ class SiblingPagesTest {
   }
 
   @Test
-  void have_a_banner_with_each_childs_age_and_harm() {
-    CaseIdentity banner = CaseIdentity.of(kent.view());
+  void have_a_card_for_each_child_with_only_their_own_dates_and_relatives() {
+    kent.with(
+        new FamilyEvent.RelativeAdded(
+            "relative-2",
+            Map.of(
+                "name",
+                new Value.Text("Dan Price"),
+                "relationship",
+                new Value.Choice("father"),
+                "related-to",
+                new Value.Choice("relative-1"))));
+    CaseView view = kent.view();
 
-    assertThat(banner.name()).isEqualTo("Evie Hartwell and Oscar Hartwell");
-    assertThat(banner.details())
-        .startsWith(
-            new CaseIdentity.Detail("Evie, born 10 March 2023", "Died aged 2"),
-            new CaseIdentity.Detail("Oscar, born 3 September 2018", "Age 7, serious harm"));
+    assertThat(CaseIdentity.of(view).name()).isEqualTo("Evie Hartwell and Oscar Hartwell");
+    assertThat(overview(Optional.of(ContactsView.of(view, kent.caseFile(), List.of()))))
+        .containsSubsequence(
+            "Who this review is about",
+            "/death",
+            "Evie Hartwell",
+            "20 Feb 2026",
+            "Died</dt><dd>Date not known",
+            "Oscar Hartwell",
+            "Do not contact",
+            "Harmed</dt><dd>Date not known",
+            "Dan Price</b>, father")
+        .containsOnlyOnce("Dan Price");
+    assertThat(overview(Optional.empty())).doesNotContain("Dan Price");
+  }
+
+  private String overview(Optional<ContactsView> contacts) {
+    CaseView view = kent.view();
+    return TestPageRenderer.page(
+        "cases/case.vm",
+        CaseHeader.page(view.caller(), "Case"),
+        new CaseOverviewBuilder(view)
+            .page(true, null, new ReturnsPageBuilder(view, Map.of(), Map.of(), true), contacts));
+  }
+
+  @Test
+  void list_each_childs_facts_under_their_name() {
+    CaseView view = kent.view();
+    String died = Objects.requireNonNull(kent.framework.facts().get("died")).label();
+    KnownFactsPage page = KnownFactsPage.of(view);
+
+    assertThat(page.facts()).extracting(AnswerLine::label).doesNotContain(died);
+    assertThat(page.subjects().get(0).facts()).contains(new AnswerLine(died, "Yes"));
+    assertThat(page.subjects().get(1).facts()).contains(new AnswerLine(died, "No"));
+    assertThat(
+            TestPageRenderer.page("cases/known.vm", CaseHeader.page(view.caller(), "Case"), page))
+        .containsOnlyOnce("20 February 2026");
   }
 
   @Test

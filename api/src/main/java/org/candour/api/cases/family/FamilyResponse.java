@@ -44,7 +44,7 @@ public record FamilyResponse(
     return new Member(
         member.id(),
         member.displayName(),
-        family.relationshipOf(member),
+        family.relationshipToFirst(member),
         fields.stream()
             .flatMap(
                 field ->

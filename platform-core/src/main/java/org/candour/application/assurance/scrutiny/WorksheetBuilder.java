@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.LoadedCase;
@@ -112,18 +113,22 @@ final class WorksheetBuilder {
         Engine.assess(
                 request.data().asCaseFile(sampled.row().id(), papers), request.now(), request.now())
             .facts();
+    Family family = Family.of(papers, Instant.MAX).withFacts(facts, view.framework());
+    List<SubjectView> subjects = SubjectView.all(family, facts);
     List<Section> sections = new ArrayList<>();
-    sections.add(
-        Section.of(
-            "Case details",
-            lines(view.framework().facts().values().stream(), facts.values()),
-            "None recorded."));
-    Family family = Family.of(papers, Instant.MAX);
-    if (!family.relatives().isEmpty()) {
+    for (SubjectView subject : subjects) {
+      sections.add(
+          Section.of(
+              subjects.size() > 1 ? "Case details: " + subject.name() : "Case details",
+              lines(view.framework().facts().values().stream(), subject.facts().values()),
+              "None recorded."));
+    }
+
+    if (!family.nonSubjects().isEmpty()) {
       sections.add(
           new Section(
               "Family",
-              family.relatives().stream()
+              family.nonSubjects().stream()
                   .map(
                       member ->
                           new Section.Line(member.displayName(), family.relationshipOf(member)))
@@ -137,11 +142,14 @@ final class WorksheetBuilder {
                     test ->
                         new Section.Line(
                             test.test().name(),
-                            switch (test.finding().answer()) {
-                              case YES -> "Yes";
-                              case NO -> "No";
-                              case NOT_KNOWN -> "Not known";
-                            }))
+                            SubjectView.forEach(
+                                subjects,
+                                own ->
+                                    switch (test.test().criterion().evaluate(own).answer()) {
+                                      case YES -> "Yes";
+                                      case NO -> "No";
+                                      case NOT_KNOWN -> "Not known";
+                                    })))
                 .toList(),
             "The policy sets no criteria."));
     for (KnownEntry entry : Journal.of(papers).known()) {

@@ -4,17 +4,17 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
-import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.tasks.Task;
 
@@ -22,26 +22,69 @@ import org.candour.engine.tasks.Task;
  * One subject of a case, as far as the reader may see them.
  *
  * @param facts the case's facts as they are for this person
+ * @param name their name, which tells them apart from any namesake
  */
-public record SubjectView(FamilyMember member, Facts facts) {
-  /** Returns every subject, the first one first. */
+public record SubjectView(FamilyMember member, Facts facts, String name) {
+  private static final int MOST_NAMED = 3;
+  private static final int ADULT_AGE = 18;
+
+  /** Something that happened to a subject, with its date if that is known. */
+  public record LifeEvent(String label, Optional<Value> date) {}
+
+  /** Returns every subject, in surname order. */
   public static List<SubjectView> all(CaseView view) {
     return all(view.family(), view.assessment().facts());
   }
 
   public static List<SubjectView> all(Family family, Facts facts) {
-    Map<String, Facts> bySubject = facts.bySubject();
+    Map<String, Facts> bySubject = facts.statedBySubject();
     return family.subjects().stream()
-        .map(member -> new SubjectView(member, bySubject.getOrDefault(member.id(), Facts.none())))
+        .map(
+            member ->
+                new SubjectView(
+                    member,
+                    bySubject.getOrDefault(member.id(), Facts.none()),
+                    family.distinctName(member)))
         .toList();
+  }
+
+  /**
+   * Returns text such as "Ann Reed: Yes; Tom Reed: No", or the answer alone if there is one
+   * subject.
+   */
+  public static String forEach(List<SubjectView> subjects, Function<Facts, String> answer) {
+    return subjects.stream()
+        .map(
+            subject ->
+                (subjects.size() > 1 ? subject.name() + ": " : "") + answer.apply(subject.facts()))
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Returns up to three names, or a count such as "4 adults". */
+  public static String heading(List<SubjectView> subjects, LocalDate today) {
+    if (subjects.size() <= MOST_NAMED) {
+      return Sentence.and(subjects.stream().map(SubjectView::name).toList());
+    }
+    List<String> groups =
+        subjects.stream().map(subject -> subject.ageGroup(today)).distinct().toList();
+    return subjects.size() + " " + (groups.size() == 1 ? groups.get(0) : "people");
+  }
+
+  private String ageGroup(LocalDate today) {
+    LocalDate latestBirth = facts.dayOf(Meaning.INCIDENT_DATE).orElse(today).minusYears(ADULT_AGE);
+    return member
+        .born()
+        .flatMap(Value::knownDay)
+        .map(born -> born.last().isAfter(latestBirth) ? "children" : "adults")
+        .orElse("people");
   }
 
   /** Returns "About A and B." for a step that concerns particular subjects. */
   public static Optional<String> about(StepStatus step, CaseView view) {
     List<String> names =
-        step.subjects().stream()
-            .flatMap(id -> view.family().member(id).stream())
-            .map(FamilyMember::displayName)
+        all(view).stream()
+            .filter(subject -> step.subjects().contains(subject.member().id()))
+            .map(SubjectView::name)
             .toList();
     return names.isEmpty() ? Optional.empty() : Optional.of("About " + Sentence.and(names) + ".");
   }
@@ -68,32 +111,37 @@ public record SubjectView(FamilyMember member, Facts facts) {
     return review.tests().isEmpty() ? List.of() : ReviewStatus.tests(review.type(), facts);
   }
 
-  public String name() {
-    return member.displayName();
+  /** Returns the incident and, if they have died, their death. */
+  public List<LifeEvent> events() {
+    LifeEvent incident =
+        new LifeEvent(
+            facts.isYes(Meaning.SUBJECT_HARMED) ? "Harmed" : "Incident",
+            new Incident(facts).date());
+    return member.hasDied()
+        ? List.of(incident, new LifeEvent("Died", member.diedOn()))
+        : List.of(incident);
   }
 
   /** Returns text such as "Serious harm, 4 March 2026", if the harm is recorded. */
   public Optional<String> harm() {
     Incident incident = new Incident(facts);
-    Optional<String> day =
-        member.diedOn().map(Value::displayText).or(() -> incident.date().map(LondonTime::format));
-    return incident.harm().map(harm -> harm + day.map(", "::concat).orElse(""));
+    if (incident.wasDeath() || member.diedOn().isPresent()) {
+      return Optional.of(dated("Death", member.diedOn()));
+    }
+    return incident.harm().map(harm -> dated(harm, incident.date()));
+  }
+
+  private static String dated(String harm, Optional<Value> date) {
+    return harm + date.map(day -> ", " + day.displayText()).orElse("");
   }
 
   /**
-   * Returns text such as "age 7" or "died aged 3 months". If the date of death is not recorded, the
-   * date of the incident stands for it.
+   * Returns text such as "age 7" or "died aged 3 months". Empty if the date of death is not known.
    */
   public Optional<String> age(LocalDate today) {
-    Incident incident = new Incident(facts);
-    if (!member.hasDied() && !incident.wasDeath()) {
-      return member.ageOn(today).map("age "::concat);
-    }
-    return member
-        .diedOn()
-        .or(() -> incident.date().map(day -> new Value.Moment(new OnDate(day))))
-        .flatMap(day -> member.with(Map.of(FamilyFields.DIED_ON, day)).ageOn(today))
-        .map("died aged "::concat);
+    return member.hasDied()
+        ? member.diedOn().flatMap(day -> member.ageOn(today)).map("died aged "::concat)
+        : member.ageOn(today).map("age "::concat);
   }
 
   /** Returns text such as "born 2 May 2019", or "due" for an unborn baby. */

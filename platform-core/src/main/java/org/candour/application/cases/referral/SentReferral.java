@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.cases.family.SubjectStorage;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Referrer;
@@ -88,9 +91,19 @@ public record SentReferral(
     return parts.stream().filter(part -> !part.answers().isEmpty()).toList();
   }
 
+  private List<Option> people() {
+    return IntStream.rangeClosed(0, relatives().size())
+        .mapToObj(
+            position ->
+                new Option(
+                    SubjectStorage.referredId(position),
+                    position == 0 ? "The person referred" : "Person " + position))
+        .toList();
+  }
+
   private Part relative(int index) {
     String title = "Person " + (index + 1);
-    Part details = part(title, FamilyFields.ofRelative(List.of()), relatives().get(index));
+    Part details = part(title, FamilyFields.ofRelative(people()), relatives().get(index));
     Map<String, Value> facts = subjects().get(index);
     if (facts == null) {
       return details;

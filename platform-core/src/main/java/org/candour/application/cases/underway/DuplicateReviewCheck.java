@@ -57,7 +57,7 @@ record DuplicateReviewCheck(RequestContext request, UnderWayCase added) {
         && (subject.names().isEmpty()
             ? ownReference(other.caseFile()).count() == ownReference(added.caseFile()).count()
             : CaseSubject.of(assessment.facts()).everyone().stream()
-                .anyMatch(subject::mayBeSamePerson));
+                .anyMatch(person -> subject.everyone().stream().anyMatch(person::mayBeSamePerson)));
   }
 
   private static Stream<String> ownReference(CaseFile caseFile) {

@@ -29,7 +29,8 @@ public sealed interface ReferralCommand extends Command {
    * The family as given in a referral.
    *
    * @param subject further details of the subject
-   * @param relatives the details of each relative, who may be related to those before them
+   * @param relatives the details of each relative, who may be related to a subject or to those
+   *     before them
    * @param subjects the facts of the relatives who are also subjects, by their index in that list
    */
   @Stored

@@ -30,6 +30,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.family.Sex;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
@@ -68,12 +69,7 @@ record CaseFrontSheet(
         Journal.of(view.withoutRestricted().history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
     List<SubjectView> subjects = SubjectView.all(view);
-    sections.add(person(subjects.get(0)));
-    if (subjects.size() > 1) {
-      sections.add(
-          new FrontSection(
-              "Subjects of the review", false, subjects.stream().map(this::subjectLine).toList()));
-    }
+    sections.add(view.family().hasSeveralSubjects() ? people(subjects) : person(subjects.get(0)));
     sections.add(incident(subjects, entries));
     sections.add(decisionRequired());
     sections.addAll(returns(entries, places));
@@ -97,6 +93,33 @@ record CaseFrontSheet(
         .toList();
   }
 
+  private FrontSection people(List<SubjectView> subjects) {
+    Relatives relatives = new Relatives(view.family());
+    List<Line> lines = new ArrayList<>();
+    lines.add(reference());
+    for (SubjectView subject : subjects) {
+      lines.add(subjectLine(subject));
+      listed(relatives.of(subject.member()).stream().map(this::describe).toList())
+          .ifPresent(family -> lines.add(new Line("Family of " + subject.name(), family)));
+    }
+    listed(relatives.unplaced().stream().map(view.family()::nameWithRelationship).toList())
+        .ifPresent(others -> lines.add(new Line("Other people", others)));
+    return new FrontSection(SubjectView.heading(subjects, LondonTime.dayOf(made)), true, lines);
+  }
+
+  private String describe(Relatives.Relative relative) {
+    FamilyMember member = relative.member();
+    boolean livesThere = !view.family().isAnySubject(member) && member.inHousehold();
+    return member.displayName()
+        + " ("
+        + relative.relationship()
+        + (livesThere ? ", in the household)" : ")");
+  }
+
+  private Line reference() {
+    return new Line("Reference", view.reference() + ", " + review.type().name());
+  }
+
   private Line subjectLine(SubjectView subject) {
     return new Line(
         subject.name(),
@@ -107,7 +130,15 @@ record CaseFrontSheet(
                     .or(() -> Optional.of("Date of birth not known")),
                 subject.member().sex().map(Sex::label),
                 subject.member().ethnicity(),
-                subject.harm())
+                subject.member().otherNames().map(names -> "Also known as " + shortened(names)),
+                Optional.of(
+                    subject.events().stream()
+                        .map(
+                            event ->
+                                event.label()
+                                    + ": "
+                                    + event.date().map(Value::displayText).orElse("date not known"))
+                        .collect(Collectors.joining(". "))))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(". ")));
   }
@@ -122,7 +153,7 @@ record CaseFrontSheet(
             person.born().map(born -> born.displayText() + age(subject)).orElse(NOT_RECORDED)));
     lines.add(new Line("Sex", person.sex().map(Sex::label).orElse(NOT_RECORDED)));
     lines.add(new Line("Ethnicity", person.ethnicity().orElse(NOT_RECORDED)));
-    lines.add(new Line("Reference", view.reference() + ", " + review.type().name()));
+    lines.add(reference());
     lines.add(new Line("Household", relatives(true).orElse(NOT_RECORDED)));
     relatives(false).ifPresent(others -> lines.add(new Line("Other family", others)));
     return new FrontSection(person.displayName(), true, lines);
@@ -133,12 +164,14 @@ record CaseFrontSheet(
   }
 
   private Optional<String> relatives(boolean inHousehold) {
-    List<String> members =
-        view.family().relatives().stream()
+    return listed(
+        view.family().nonSubjects().stream()
             .filter(member -> member.inHousehold() == inHousehold)
-            .filter(member -> !member.equals(view.family().leadingSubject()))
             .map(view.family()::nameWithRelationship)
-            .toList();
+            .toList());
+  }
+
+  private static Optional<String> listed(List<String> members) {
     if (members.isEmpty()) {
       return Optional.empty();
     }
@@ -148,17 +181,30 @@ record CaseFrontSheet(
             + (more > 0 ? ", and " + more + " more" : ""));
   }
 
-  private FrontSection incident(List<SubjectView> subjects, List<KnownEntry> entries) {
-    Incident incident = new Incident(subjects.get(0).facts());
+  private static List<Line> harmAndDates(SubjectView subject) {
+    Incident incident = new Incident(subject.facts());
     List<Line> lines = new ArrayList<>();
-    incident
-        .harm()
-        .filter(harm -> subjects.size() == 1)
-        .ifPresent(harm -> lines.add(new Line("Harm", harm)));
-    lines.add(
-        new Line(
-            incident.isDatedByDeath() ? "Date of death" : "Date of the incident",
-            incident.date().map(LondonTime::format).orElse(NOT_RECORDED)));
+    incident.harm().ifPresent(harm -> lines.add(new Line("Harm", harm)));
+    if (incident.date().isPresent() || !subject.member().hasDied()) {
+      lines.add(
+          new Line(
+              "Date of the incident",
+              incident.date().map(Value::displayText).orElse(NOT_RECORDED)));
+    }
+    if (subject.member().hasDied()) {
+      lines.add(
+          new Line(
+              "Date of death",
+              subject.member().diedOn().map(Value::displayText).orElse(NOT_RECORDED)));
+    }
+    return lines;
+  }
+
+  private FrontSection incident(List<SubjectView> subjects, List<KnownEntry> entries) {
+    List<Line> lines = new ArrayList<>();
+    if (!view.family().hasSeveralSubjects()) {
+      lines.addAll(harmAndDates(subjects.get(0)));
+    }
     lines.add(new Line("Referral received", review.opened().displayText()));
     quotable(entries)
         .filter(entry -> entry.event() instanceof ReviewOpened)
@@ -269,8 +315,12 @@ record CaseFrontSheet(
   private List<Line> answers(List<KnownEntry> entries, Meaning meaning) {
     List<Line> lines = new ArrayList<>();
     for (Field fact : view.framework().facts().values()) {
+if (fact.meaning() == meaning && view.assessment().facts().isAnsweredForEach(fact.id())) {
+lines.add(new Line(fact.label(),SubjectView.forEach(SubjectView.all(view), own -> twoSentences(fact.displayText(own.of(fact.id()))))));
+} else {
       Value value = view.assessment().facts().of(fact.id());
       add(fact, meaning, value, () -> Attribution.ofFact(fact.id(), value, entries), lines);
+}
     }
     for (KnownEntry entry : quotable(entries).toList()) {
       String step = entry.event() instanceof StepDone done ? done.step() : Paper.REFERRAL;

@@ -147,7 +147,7 @@ record PackContent(
       return List.of();
     }
     Optional<Genogram> genogram =
-        view.reads(review.review()) && !view.family().relatives().isEmpty()
+        view.reads(review.review()) && view.family().members().size() > 1
             ? Genogram.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(made)))
             : Optional.empty();
     // The pack's pages have no room for the labels of a later restriction.

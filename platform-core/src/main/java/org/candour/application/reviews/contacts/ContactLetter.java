@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contact;
+import org.candour.engine.family.FamilyMember;
 
 /** A letter to a member of the family or a practitioner. */
 public enum ContactLetter {
@@ -33,12 +34,21 @@ public enum ContactLetter {
     return Arrays.stream(values()).filter(letter -> letter.code().equals(code)).findFirst();
   }
 
-  /** No letter is offered until a review involves the person, or if they must not be contacted. */
+  /**
+   * No letter is offered until a review involves the person, if they must not be contacted, or
+   * while it is not known whose relative they are.
+   */
   public static List<ContactLetter> availableFor(ContactsView view, Contact person) {
     boolean involved =
         view.stepsFor(person).stream()
             .anyMatch(step -> step.status().state() != StepStatus.State.WAITS);
-    if (!involved || person.doNotContact() || person.isLeftOut()) {
+    boolean died =
+        view.caseView().family().member(person.id()).filter(FamilyMember::hasDied).isPresent();
+    if (!involved
+        || died
+        || view.needsRelationship(person)
+        || person.doNotContact()
+        || person.isLeftOut()) {
       return List.of();
     }
     return person.isPractitioner() ? List.of(INVITATION) : List.of(values());

@@ -12,6 +12,7 @@ import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -20,14 +21,15 @@ import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Drafts a letter for its sender to edit. Anyone might open it, so it gives only the subject's
- * first name and nothing about what happened.
+ * Drafts a letter for its sender to edit. Anyone might open it, so it gives only the first names of
+ * the recipient's own relatives, and nothing about what happened.
  */
 record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead) {
   private static final String MARKING = "PRIVATE AND CONFIDENTIAL";
@@ -80,12 +82,21 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
         : to.detail(ContactFields.POSTAL_ADDRESS).or(() -> member().flatMap(FamilyMember::address));
   }
 
+  private String subjects() {
+    Family family = view.caseView().family();
+    FamilyMember recipient = member().orElseThrow();
+    List<FamilyMember> related = new Relatives(family).subjectsOf(recipient);
+    List<String> names =
+        new ArrayList<>(family.isAnySubject(recipient) ? List.of("you") : List.of());
+    related.forEach(subject -> subject.firstName().ifPresent(names::add));
+    if (related.stream().anyMatch(subject -> subject.name().isEmpty())) {
+      names.add("your family");
+    }
+    return Sentence.and(names);
+  }
+
   private List<String> toFamily(ContactLetter letter) {
-    String review =
-        "our review of how services worked with "
-            + (to.id().equals(Family.SUBJECT)
-                ? "you"
-                : view.caseView().family().leadingSubject().firstName().orElse("your family"));
+    String review = "our review of how services worked with " + subjects();
     String support =
         to.detail(ContactFields.ADVOCATE).isPresent()
             ? "Your advocate is welcome to join you."

@@ -21,6 +21,7 @@ import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.SignificantDate;
 import org.candour.engine.contacts.StepContacts;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -94,6 +95,17 @@ public record ContactsView(
   /** Returns the steps that are owed to a person now, in the framework's order. */
   public List<StepProgress> owedTo(Contact person) {
     return steps.stream().filter(step -> step.owedTo().contains(person)).toList();
+  }
+
+  /**
+   * Whether the business unit must say whose relative a person is before they can be written to.
+   */
+  public boolean needsRelationship(Contact person) {
+    return caseView
+        .family()
+        .member(person.id())
+        .filter(new Relatives(caseView.family())::needsAsking)
+        .isPresent();
   }
 
   /** Returns every contact with a person, newest first. */

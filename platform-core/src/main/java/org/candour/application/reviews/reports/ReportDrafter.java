@@ -2,13 +2,10 @@ package org.candour.application.reviews.reports;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
@@ -28,6 +25,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.reports.ReviewAnswer;
 
 /**
@@ -81,24 +79,23 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
   }
 
-  /** A fact that differs between the subjects is given for each of them. */
+  /** A fact that is each subject's own, or that differs between them, is given for each of them. */
   private String forEachSubject(ReviewAnswer answer) {
     if (answer.origin() != ReviewAnswer.Origin.FACT
         || !record.answers().facts().hasSeveralSubjects()) {
       return answer.text();
     }
-    Map<String, Facts> subjects = record.answers().facts().bySubject();
+    Facts facts = record.answers().facts();
+    List<SubjectView> subjects = SubjectView.all(record.family(), facts);
     Field fact = answer.field();
-    Map<String, String> byName = new LinkedHashMap<>();
-    for (FamilyMember subject : record.family().subjects()) {
-      Facts own = subjects.getOrDefault(subject.id(), Facts.none());
-      byName.put(subject.displayName(), fact.displayText(own.of(fact.id())));
+    if (fact.meaning() == Meaning.SUBJECT_NAME) {
+      return Sentence.and(subjects.stream().map(SubjectView::name).toList());
     }
-    return Set.copyOf(byName.values()).size() == 1
-        ? byName.values().iterator().next()
-        : byName.entrySet().stream()
-            .map(each -> each.getKey() + ": " + each.getValue())
-            .collect(Collectors.joining("; "));
+    Function<Facts, String> text = own -> fact.displayText(own.of(fact.id()));
+    List<String> texts = subjects.stream().map(SubjectView::facts).map(text).distinct().toList();
+    return texts.size() == 1 && !facts.isAnsweredForEach(fact.id())
+        ? texts.get(0)
+        : SubjectView.forEach(subjects, text);
   }
 
   /** The case's own dates, such as the incident's, come before those of the review. */
@@ -116,7 +113,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
 
   private boolean listsRelatives(ReportTemplate.Section section) {
     return section.shows().contains(ReportTemplate.Listing.FAMILY)
-        && !record.family().relatives().isEmpty();
+        && record.family().members().size() > 1;
   }
 
   /** Returns the tables that come after the section's text. */
@@ -210,7 +207,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
   }
 
   private List<List<String>> subject() {
-    FamilyMember subject = record.family().leadingSubject();
+    FamilyMember subject = record.family().subjects().get(0);
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Name", subject.name().orElse(NOT_RECORDED)));
     subject.otherNames().ifPresent(names -> rows.add(List.of("Also known as", names)));
@@ -232,20 +229,25 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
         "Subjects of the review",
         List.of("Name", "Date of birth", "Harm", "Sex", "Ethnicity", "Disability"),
         SubjectView.all(record.family(), record.view().assessment().facts()).stream()
-            .map(ReportDrafter::row)
+            .map(this::row)
             .toList());
   }
 
-  private static List<String> row(SubjectView subject) {
+  private List<String> row(SubjectView subject) {
     FamilyMember member = subject.member();
     return List.of(
         subject.name()
-            + member.otherNames().map(names -> " (also known as " + names + ")").orElse(""),
+            + member.otherNames().map(names -> " (also known as " + names + ")").orElse("")
+            + tiesToOtherSubjects(member),
         member.born().map(Value::displayText).orElse(NOT_RECORDED),
         subject.harm().orElse(NOT_RECORDED),
         member.sex().map(sex -> sex.label()).orElse(NOT_RECORDED),
         member.ethnicity().orElse(NOT_RECORDED),
         member.disability().orElse(NOT_RECORDED));
+  }
+
+  private String tiesToOtherSubjects(FamilyMember subject) {
+    return new Relatives(record.family()).tiesOf(subject).map(", "::concat).orElse("");
   }
 
   /** Addresses and the business unit's notes on relatives are left out. */

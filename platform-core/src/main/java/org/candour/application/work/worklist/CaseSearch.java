@@ -126,7 +126,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
             .orElse(Set.of());
     Set<String> asSubject =
         cases.stream()
-            .filter(row -> isMeant.test(row.about()))
+            .filter(row -> row.about().everyone().stream().anyMatch(isMeant))
             .map(CaseRow::id)
             .collect(Collectors.toSet());
     return confirm(
@@ -135,7 +135,9 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
             .toList(),
         view ->
             view.family().members().stream()
-                    .filter(member -> !member.isSubject() || asSubject.contains(view.id()))
+                    .filter(
+                        member ->
+                            !view.family().isAnySubject(member) || asSubject.contains(view.id()))
                     .map(FamilyMember::identity)
                     .anyMatch(isMeant)
                 ? Optional.of(ListRows.Found.byRelative())

@@ -426,9 +426,9 @@ class PackServiceTest {
 
     assertThat(frontSheet(ground.seenBy("manager", 1)))
         .contains(
-            "Date of birth: 14 May 2023 (died aged 2)",
-            "Evie Hartwell: Born 14 May 2023 (died aged 2). Death, 6 January 2026",
-            "Oscar Hartwell: Born 3 September 2018 (age 7). Male. Serious harm, 6 January 2026");
+            "Evie Hartwell: Born 14 May 2023. Incident: 6 January 2026. Died: date not known",
+            "Family of Evie Hartwell: Oscar Hartwell (brother)",
+            "Oscar Hartwell: Born 3 September 2018 (age 7). Male. Harmed: date not known");
 
     siblings.erase(Family.SUBJECT);
     assertThat(ground.seenBy("manager", 1).cover().frontSheet())

@@ -12,6 +12,7 @@ import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.Families;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -189,5 +190,40 @@ class ContactServiceTest {
     assertThat(outbox.next(db.here()).orElseThrow().items())
         .extracting(MailItem::subject)
         .contains("You are the family contact (" + scenario.reference() + ")");
+  }
+
+  @Test
+  void a_referral_can_list_a_relative_before_their_subject(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    Map<String, Value> facts = Map.of("child", new Value.YesNo(true));
+    ReferralCommand.ReferredFamily family =
+        new ReferralCommand.ReferredFamily(
+            Families.details("do-not-contact=yes"),
+            List.of(
+                Families.details("relationship=father;related-to=relative-2"),
+                Families.details("name=Sam Finch")),
+            Map.of(1, facts));
+    CaseView view =
+        done(
+            scenario
+                .casework()
+                .cases()
+                .refer(
+                    scenario.unit(),
+                    new ReferralCommand.Refer(
+                        "rapid",
+                        "council",
+                        facts,
+                        Map.of("summary", new Value.Text("A fire.")),
+                        Optional.of(family)),
+                    CommandOptions.now()));
+    Contacts contacts =
+        new Scenario(scenario.casework(), scenario.unit(), view.reference()).contacts();
+
+    assertThat(contacts.person("relative-1").orElseThrow().description())
+        .isEqualTo("Father of Sam Finch");
+    assertThat(contacts.person("subject").orElseThrow().doNotContact())
+        .as("a subject who is the suspect")
+        .isTrue();
   }
 }

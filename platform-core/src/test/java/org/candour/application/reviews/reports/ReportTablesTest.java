@@ -48,11 +48,17 @@ class ReportTablesTest {
 
     assertThat(rows(at))
         .contains(
-            List.of("Evie Hartwell", "14 May 2023", "Death, 6 January 2026", none, none, none),
             List.of(
-                "Oscar Hartwell",
+                "Evie Hartwell, sibling of Oscar Hartwell",
+                "14 May 2023",
+                "Death",
+                none,
+                none,
+                none),
+            List.of(
+                "Oscar Hartwell, brother of Evie Hartwell",
                 "3 September 2018",
-                "Serious harm, 6 January 2026",
+                "Serious harm",
                 "Male",
                 none,
                 none));

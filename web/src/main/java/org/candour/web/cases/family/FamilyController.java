@@ -145,7 +145,7 @@ public class FamilyController extends AbstractController {
   }
 
   private static String subjectUrl(CaseView after, FamilyMemberForm form) {
-    List<FamilyMember> relatives = after.family().relatives();
+    List<FamilyMember> relatives = after.family().members();
     return FamilyMemberView.of(
                 after, form.member().orElseGet(() -> relatives.get(relatives.size() - 1)))
             .url()
@@ -160,9 +160,7 @@ public class FamilyController extends AbstractController {
 
   private SubjectForm subjectForm(String member, FormData data) {
     CaseView view = openToChange();
-    FamilyMember relative = find(view, member);
-    require(!relative.isSubject());
-    return new SubjectForm(view, relative, data);
+    return new SubjectForm(view, find(view, member), data);
   }
 
   @POST
@@ -173,7 +171,7 @@ public class FamilyController extends AbstractController {
       return form.flow().conflict(data, form.errors());
     }
     String url = FamilyPage.url(form.view()) + (data.is("then", "add") ? "/add" : "");
-    Optional<FamilyCommand> command = form.command();
+    Optional<CaseCommand> command = form.command();
     if (command.isEmpty()) {
       return form.flow().ifValid(data, () -> PageResponses.redirectTo(url));
     }
@@ -211,7 +209,7 @@ public class FamilyController extends AbstractController {
   }
 
   private static FormPage removalPage(CaseView view, FamilyMember relative) {
-    require(!relative.isSubject());
+    require(view.family().canRemove(relative));
     return new FormPage(
         "family/remove.vm",
         CaseHeader.subpage(view, "Remove a family member"),

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectStorage;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.domain.criteria.Value;
@@ -45,7 +46,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
           FamilyFields.DISABILITY);
 
   private boolean isSubject() {
-    return member.filter(FamilyMember::isSubject).isPresent();
+    return member.filter(SubjectStorage::isNamedInCaseDetails).isPresent();
   }
 
   private Map<String, Value> stored() {
@@ -63,7 +64,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
     member.stream()
         .flatMap(found -> found.links().stream())
         .map(FamilyMember.Link::to)
-        .filter(id -> family.member(id).isEmpty())
+        .filter(id -> people.stream().noneMatch(person -> person.id().equals(id)))
         .distinct()
         .forEach(id -> people.add(new Option(id, "A person who has been removed")));
     return FamilyFields.ofRelative(people);
@@ -80,7 +81,18 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(conflicts());
     errors.addAll(FormAnswers.read(PREFIX, merge().editedFields(), submitted).errors());
+    if (view.family().hasSeveralSubjects()) {
+      requirePerson(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO, errors);
+      requirePerson(FamilyFields.SECOND_RELATIONSHIP, FamilyFields.SECOND_RELATED_TO, errors);
+    }
     return errors;
+  }
+
+  /** An unchanged relationship does not hold up another change, which may be a warning. */
+  private void requirePerson(String relationship, String to, List<FieldError> errors) {
+    if (merge().changes().containsKey(relationship) && submitted.text(PREFIX + to).isEmpty()) {
+      errors.add(FieldError.input(PREFIX + to, "Select whose relative they are"));
+    }
   }
 
   /** Returns the command, or empty if the form changes nothing. */
@@ -101,9 +113,11 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         : Optional.of(new FamilyCommand.ChangeFamilyMember(member.get().id(), changes));
   }
 
-  private static boolean isDefault(String detail, Value value) {
+  private boolean isDefault(String detail, Value value) {
     return value instanceof Value.NotKnown
-        || (detail.endsWith(FamilyFields.RELATED_TO) && value.displayText().equals(Family.SUBJECT));
+        || (detail.endsWith(FamilyFields.RELATED_TO)
+            && !view.family().hasSeveralSubjects()
+            && value.displayText().equals(view.family().subjects().get(0).id()));
   }
 
   FormFlow flow(String banner) {
@@ -143,6 +157,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         member.isEmpty(),
         isSubject(),
         moreOpen,
+        view.family().hasSeveralSubjects() ? "Select a person" : "",
         FamilyQuestions.of(PREFIX, fields(), merge().forRedisplay(), errors),
         merge().shown());
   }

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -19,7 +21,6 @@ import org.candour.web.common.form.AnswerLine;
  * @param age their age; empty if it is not known or they have died
  * @param summary their relationship and circumstances in one line
  * @param born text such as "born 2 June 1999"; empty if it is not known
- * @param furtherSubject whether they are a relative who is also a subject
  * @param details everything known about them, with labels
  * @param url the URL of the form that changes them
  */
@@ -32,7 +33,7 @@ public record FamilyMemberView(
     String otherNames,
     String address,
     boolean subject,
-    boolean furtherSubject,
+    boolean removable,
     boolean doNotContact,
     List<AnswerLine> details,
     String url) {
@@ -58,8 +59,8 @@ public record FamilyMemberView(
         born,
         member.otherNames().orElse(""),
         member.address().orElse(""),
-        member.isSubject(),
-        family.furtherSubjects().containsKey(member.id()),
+        family.isAnySubject(member),
+        family.canRemove(member),
         member.doNotContact(),
         details(family, member),
         FamilyPage.url(view) + Urls.of("members", member.id()));
@@ -69,8 +70,10 @@ public record FamilyMemberView(
     Map<String, Optional<String>> lines = new LinkedHashMap<>();
     lines.put(
         "Relationship",
-        Optional.of(String.join(". ", family.relationshipsOf(member)))
-            .filter(text -> !text.isEmpty()));
+        family.isAnySubject(member)
+            ? new Relatives(family).tiesOf(member).map(Sentence::capitalise)
+            : Optional.of(String.join(". ", family.relationshipsOf(member)))
+                .filter(text -> !text.isEmpty()));
     lines.put("Also known as", member.otherNames());
     lines.put(
         member.isUnborn() ? "Due date" : "Date of birth", member.born().map(Value::displayText));

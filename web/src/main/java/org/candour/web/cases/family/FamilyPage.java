@@ -26,8 +26,7 @@ public record FamilyPage(
     CaseHeader head,
     String url,
     String addUrl,
-    String subjectName,
-    FamilyMemberView subject,
+    List<Subject> subjects,
     List<FamilyMemberView> relatives,
     List<SafeHtml> genogram,
     int genogramWidth,
@@ -35,6 +34,9 @@ public record FamilyPage(
     List<ChronologySection> chronology,
     String noChronology,
     String contactSummary) {
+
+  /** A subject, with what the heading calls them. */
+  public record Subject(String name, FamilyMemberView person) {}
 
   static FamilyPage of(CaseView view, ChronologyFilter filter, String contactSummary) {
     Family family = view.family();
@@ -44,8 +46,15 @@ public record FamilyPage(
         CaseHeader.of(view, "/family"),
         url(view),
         addUrl(view),
-        family.subject().firstName().orElse("the subject"),
-        FamilyMemberView.of(view, family.subject()),
+        family.subjects().stream()
+            .map(
+                subject ->
+                    new Subject(
+                        family.hasSeveralSubjects()
+                            ? family.distinctName(subject)
+                            : subject.firstName().orElse("the subject"),
+                        FamilyMemberView.of(view, subject)))
+            .toList(),
         family.householdFirst().stream()
             .map(relative -> FamilyMemberView.of(view, relative))
             .toList(),

@@ -13,7 +13,7 @@ public record RemoveRelativePage(FamilyMemberView relative, List<String> related
   static RemoveRelativePage of(CaseView view, FamilyMember relative) {
     return new RemoveRelativePage(
         FamilyMemberView.of(view, relative),
-        view.family().relatives().stream()
+        view.family().members().stream()
             .filter(
                 other -> other.links().stream().anyMatch(link -> link.to().equals(relative.id())))
             .map(FamilyMember::displayName)

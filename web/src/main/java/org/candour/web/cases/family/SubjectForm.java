@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectStorage;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -36,15 +38,21 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
 
   private List<Field> fields() {
     return new SubjectFields(view.framework())
-        .askedBy(view.assessment().reviews().stream().map(ReviewStatus::type).toList());
+        .askedBy(view.assessment().reviews().stream().map(ReviewStatus::type).toList()).stream()
+            // An answer stored in the case details would change for the other subjects too.
+            .filter(
+                fact ->
+                    !SubjectFields.isShared(fact) || !SubjectStorage.isNamedInCaseDetails(member))
+            .toList();
   }
 
   private Facts stored() {
     Facts ofCase = view.assessment().facts();
-    return ofCase
-        .bySubject()
-        .getOrDefault(
-            member.id(), new SubjectFields(view.framework()).factsOf(member, Map.of(), ofCase));
+    if (isAdding()) {
+      return new SubjectFields(view.framework())
+          .factsOf(member, SubjectFields.withOwnDate(fields(), Map.of()), ofCase);
+    }
+    return ofCase.statedBySubject().getOrDefault(member.id(), Facts.none());
   }
 
   private FormMerge merge() {
@@ -72,7 +80,7 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
   }
 
   /** Returns the command, or empty if the form changes nothing. */
-  Optional<FamilyCommand> command() {
+  Optional<CaseCommand> command() {
     if (isWithdrawing()) {
       return Optional.of(new FamilyCommand.WithdrawSubject(member.id()));
     }
@@ -82,7 +90,9 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
     changes.entrySet().removeIf(change -> change.getValue().equals(stored.of(change.getKey())));
     return changes.isEmpty() && !isAdding()
         ? Optional.empty()
-        : Optional.of(new FamilyCommand.RecordSubject(member.id(), changes));
+        : Optional.of(
+            SubjectStorage.commandFor(
+                member, isAdding() ? SubjectFields.withOwnDate(fields(), changes) : changes));
   }
 
   FormFlow flow() {
@@ -112,6 +122,7 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
         FamilyMemberView.of(view, member).url() + "/subject",
         FamilyPage.url(view),
         isAdding(),
+        view.family().canRemove(member),
         questions(false, errors),
         questions(true, errors),
         !isAdding() || !errors.isEmpty(),

@@ -8,7 +8,7 @@ import org.candour.web.common.form.Question;
  *
  * @param adding whether they are not yet a subject
  * @param own the questions about the person
- * @param shared the questions about the incident, which start from the first subject's answers
+ * @param shared the questions about the incident, which start from the case's answers
  * @param fingerprints the stored answers that the form shows, for detecting concurrent edits
  * @param queriedDates the dates that the user is asked to confirm
  */
@@ -17,6 +17,7 @@ public record SubjectPage(
     String action,
     String cancelUrl,
     boolean adding,
+    boolean withdrawable,
     List<Question> own,
     List<Question> shared,
     boolean sharedOpen,

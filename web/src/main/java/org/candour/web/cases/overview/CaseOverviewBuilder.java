@@ -81,6 +81,7 @@ public record CaseOverviewBuilder(
         ReferralSummary.of(review, view, head.base()).stream().toList(),
         requests.stream().map(step -> returns.section(review, step)).toList(),
         FamilyCard.of(view),
+        SubjectCards.of(view, head.base(), contacts).stream().toList(),
         MeetingLine.next(view, now()),
         new CasePage.ReviewWork(
             begun,

@@ -37,6 +37,7 @@ public record CasePage(
     List<ReferralSummary> referral,
     List<ReturnsPage.Section> returns,
     FamilyCard family,
+    List<SubjectCards> subjects,
     List<MeetingLine> meeting,
     ReviewWork work,
     List<Link> notices,

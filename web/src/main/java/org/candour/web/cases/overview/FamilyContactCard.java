@@ -7,6 +7,7 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.contacts.Contact;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.reviews.contacts.ContactLine;
 
 /**
  * How far contact with each relative has got.
@@ -18,21 +19,23 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
   private static final int SHOWN = 5;
 
   /** One relative. */
-  public record Relative(String name, String relationship, String progress, boolean doNotContact) {}
+  public record Relative(String name, String relationship, String progress, String warning) {
+    static Relative of(ContactsView view, Contact person, String relationship) {
+      return new Relative(
+          person.name(),
+          relationship,
+          FamilyContactCard.progress(view, person),
+          ContactLine.warning(person));
+    }
+  }
 
-  /** Anyone who must not be contacted is always shown. Empty if no relative is recorded. */
+  /** Anyone with a warning is always shown. Empty if no relative is recorded. */
   static Optional<FamilyContactCard> of(ContactsView view) {
     List<Contact> all = view.contacts().in(StepItems.ForEach.FAMILY_MEMBER);
     List<Relative> shown =
         all.stream()
-            .filter(person -> all.indexOf(person) < SHOWN || person.doNotContact())
-            .map(
-                person ->
-                    new Relative(
-                        person.name(),
-                        Sentence.uncapitalise(person.description()),
-                        progress(view, person),
-                        person.doNotContact()))
+            .filter(person -> all.indexOf(person) < SHOWN || !ContactLine.warning(person).isEmpty())
+            .map(person -> Relative.of(view, person, Sentence.uncapitalise(person.description())))
             .toList();
     return all.isEmpty()
         ? Optional.empty()

@@ -116,10 +116,7 @@ public record LimitedCasePage(
     if (requests.isEmpty()) {
       return subjectName(view).orElse(view.title());
     }
-    String family =
-        view.family().relatives().stream().allMatch(view.family()::isAnySubject)
-            ? ""
-            : " and their family";
+    String family = view.family().nonSubjects().isEmpty() ? "" : " and their family";
     return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
   }
 
@@ -129,9 +126,7 @@ public record LimitedCasePage(
     List<Person> adults = new ArrayList<>();
     SubjectView.all(view).forEach(each -> subject(each, view).ifPresent(people::add));
     for (FamilyMember member : view.family().householdFirst()) {
-      if (view.family().isAnySubject(member)) {
-        continue;
-      }
+
       List<Person> group = isChild(member, today) ? people : adults;
       group.add(person(member, view.family()));
     }
@@ -197,8 +192,22 @@ public record LimitedCasePage(
 
   /** Omits the names and date of birth, which the page already shows. */
   private static List<AnswerLine> details(CaseView view) {
-    CaseSubject subject = CaseSubject.firstOf(view.assessment().facts());
-    return KnownFactsPage.of(view).facts().stream()
+    KnownFactsPage known = KnownFactsPage.of(view);
+    if (!known.subjects().isEmpty()) {
+      return Stream.concat(
+              known.facts().stream(),
+              known.subjects().stream()
+                  .flatMap(
+                      person ->
+                          person.facts().stream()
+                              .map(
+                                  line ->
+                                      new AnswerLine(
+                                          person.name() + ": " + line.label(), line.answer()))))
+          .toList();
+    }
+    CaseSubject subject = CaseSubject.of(view.assessment().facts());
+    return known.facts().stream()
         .filter(
             line ->
                 subject.names().isEmpty()

@@ -31,7 +31,7 @@ import org.candour.web.common.form.Question;
 
 /**
  * The family and household on a referral form. Each relative is described by their relationship to
- * the subject; the business unit can add further details later.
+ * a subject; the business unit can add further details later.
  */
 record ReferralFamilyForm(Framework framework, FormData submitted) {
   static final int SLOTS = 25;
@@ -55,15 +55,26 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
 
   private static final List<Field> RELATIVE_FIELDS =
       FamilyFields.ofRelative(List.of()).stream()
-          .filter(field -> DETAILS.containsValue(field.id()))
+          .filter(
+              field -> DETAILS.containsValue(field.id()) || field.id().equals(FamilyFields.DIED_ON))
           .toList();
 
   static String prefix(int number) {
     return Family.relativeId(number) + "-";
   }
 
+  private List<Field> subjectFields() {
+    return FamilyFields.ofSubject(framework).stream()
+        .filter(field -> !field.id().equals(FamilyFields.DO_NOT_CONTACT))
+        .toList();
+  }
+
+  private ReferralLinks links() {
+    return new ReferralLinks(this);
+  }
+
   private FormAnswers subject() {
-    return FormAnswers.read(SUBJECT, FamilyFields.ofSubject(framework), submitted);
+    return FormAnswers.read(SUBJECT, subjectFields(), submitted);
   }
 
   FormAnswers slot(int number) {
@@ -77,7 +88,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   }
 
   List<Map<String, Value>> relatives() {
-    return filledSlots().mapToObj(number -> slot(number).values()).toList();
+    return filledSlots().mapToObj(links()::details).toList();
   }
 
   Optional<ReferralCommand.ReferredFamily> family() {
@@ -128,7 +139,10 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
           field, "You have added a person and also selected “" + label + "”. Remove one of them");
     }
     List<Map<String, Value>> rows =
-        relatives().stream().limit(field.maxRows()).map(relative -> row(field, relative)).toList();
+        filledSlots()
+            .limit(field.maxRows())
+            .mapToObj(number -> row(field, links().described(number)))
+            .toList();
     return new FormAnswers(Map.of(field.id(), new Value.Rows(rows)), List.of());
   }
 
@@ -163,11 +177,14 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   /** The engine checks these too, but cannot say which person an error is about. */
   List<FieldError> errors(LocalDate today) {
     List<FieldError> errors = new ArrayList<>(subject().errors());
+    errors.addAll(links().errors());
+    deathError(SUBJECT, subject(), today).ifPresent(errors::add);
     filledSlots()
         .forEach(
             number -> {
               FamilyMember relative = new FamilyMember("", slot(number).values());
               errors.addAll(slot(number).errors());
+              deathError(prefix(number), slot(number), today).ifPresent(errors::add);
               if (relative.name().isEmpty() && relative.links().isEmpty()) {
                 errors.add(
                     FieldError.input(
@@ -191,6 +208,19 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
     return errors;
   }
 
+  private static Optional<FieldError> deathError(
+      String prefix, FormAnswers person, LocalDate today) {
+    return new FamilyMember("", person.values())
+        .diedOn()
+        .flatMap(Value::knownDay)
+        .filter(PartialDate.of(today)::isBefore)
+        .map(
+            day ->
+                FieldError.input(
+                    prefix + FamilyFields.DIED_ON,
+                    "The date of death must be today or in the past"));
+  }
+
   /** Returns the answers for the check page, without the questions that were left blank. */
   List<AnswerLine> summary() {
     Map<String, Value> subject = subject().values();
@@ -207,11 +237,12 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
           new AnswerLine(
               "Person " + number,
               RELATIVE_FIELDS.stream()
-                  .flatMap(
-                      field ->
-                          Stream.ofNullable(details.get(field.id()))
-                              .map(value -> field.label() + ": " + field.displayText(value)))
-                  .collect(Collectors.joining(". "))));
+                      .flatMap(
+                          field ->
+                              Stream.ofNullable(details.get(field.id()))
+                                  .map(value -> field.label() + ": " + field.displayText(value)))
+                      .collect(Collectors.joining(". "))
+                  + links().whose(number).map(". Relative of: "::concat).orElse("")));
     }
     return lines;
   }
@@ -223,7 +254,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
             .max()
             .orElse(0);
     return new ReferralPage.FamilySection(
-        FamilyQuestions.of(SUBJECT, FamilyFields.ofSubject(framework), submitted, errors),
+        FamilyQuestions.of(SUBJECT, subjectFields(), submitted, errors),
         !subject().values().isEmpty(),
         IntStream.rangeClosed(1, SLOTS)
             .mapToObj(
@@ -232,6 +263,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                         number,
                         number <= last,
                         FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors),
+                        links().question(number, errors).stream().toList(),
                         subjects.questions(number, errors)))
             .toList(),
         question.stream().toList());

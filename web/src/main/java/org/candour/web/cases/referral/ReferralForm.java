@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectStorage;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.Caller;
@@ -235,7 +236,8 @@ record ReferralForm(
     return fields().stream().anyMatch(f -> f.id().equals(fact)) ? FormAnswers.FACT + fact : "";
   }
 
-  private Question factQuestion(Field fact, List<FieldError> errors) {
+  private Question factQuestion(Field field, List<FieldError> errors) {
+    Field fact = into.map(view -> new SubjectStorage(view).labelled(field)).orElse(field);
     String name = FormAnswers.FACT + fact.id();
     if (decidesEligibility(fact)) {
       return Question.of(name, fact, Optional.empty(), false, formData, errors).asRequired();

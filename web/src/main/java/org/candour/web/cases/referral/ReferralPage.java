@@ -66,7 +66,11 @@ public record ReferralPage(
 
   /** The questions about one relative, which are collapsed until they are needed. */
   public record RelativeSlot(
-      int number, boolean open, Map<String, Question> questions, SubjectQuestions subject) {}
+      int number,
+      boolean open,
+      Map<String, Question> questions,
+      List<Question> whose,
+      SubjectQuestions subject) {}
 
   /**
    * The questions for a relative who is also a subject.
@@ -75,5 +79,9 @@ public record ReferralPage(
    * @param dates those that are the first subject's if they are left blank
    */
   public record SubjectQuestions(
-      String checkbox, boolean open, List<Question> own, List<Question> dates) {}
+      String checkbox,
+      boolean open,
+      List<Question> own,
+      List<Question> dates,
+      boolean needsDateOfDeath) {}
 }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -25,7 +26,7 @@ import org.candour.web.common.form.Question;
 
 /** The part of a referral that makes some of the people it lists subjects too. */
 record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts ofCase) {
-  private static String checkbox(int number) {
+  static String checkbox(int number) {
     return ReferralFamilyForm.prefix(number) + "subject";
   }
 
@@ -68,7 +69,7 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
     Map<Integer, Map<String, Value>> subjects = new TreeMap<>();
     for (int index = 0; index < slots.length; index++) {
       if (isSubject(slots[index])) {
-        subjects.put(index, answers(slots[index]).values());
+        subjects.put(index, SubjectFields.withOwnDate(fields(), answers(slots[index]).values()));
       }
     }
     return subjects;
@@ -105,7 +106,10 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
     }
     Facts facts =
         subjectFields()
-            .factsOf(new FamilyMember("", family.slot(number).values()), answers.values(), ofCase);
+            .factsOf(
+                new FamilyMember("", family.slot(number).values()),
+                SubjectFields.withOwnDate(fields(), answers.values()),
+                ofCase);
     SubjectFields.refusal(List.of(type), facts)
         .ifPresent(reason -> errors.add(FieldError.of(reason, checkbox(number))));
     return errors;
@@ -146,7 +150,8 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
         checkbox(number),
         isStarted(number),
         questions(number, false, errors),
-        questions(number, true, errors));
+        questions(number, true, errors),
+        fields().stream().noneMatch(field -> field.meaning() == Meaning.SUBJECT_DEATH));
   }
 
   private List<Question> questions(int number, boolean shared, List<FieldError> errors) {
@@ -158,7 +163,7 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
                     prefix(number) + field.id(),
                     field,
                     Optional.empty(),
-                    !shared,
+                    !shared && field.meaning() != Meaning.INCIDENT_DATE,
                     family.submitted(),
                     errors))
         .toList();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectStorage;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -52,7 +53,9 @@ record FactsForm(CaseView view, FormData formData) {
   }
 
   private List<Field> fields() {
-    return List.copyOf(view.framework().facts().values());
+    return view.framework().facts().values().stream()
+        .map(new SubjectStorage(view)::labelled)
+        .toList();
   }
 
   private Map<String, Value> known() {

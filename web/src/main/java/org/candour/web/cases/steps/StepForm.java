@@ -270,6 +270,7 @@ final class StepForm {
   private List<PathwayQuestion> questions() {
     String option = formData.text("option");
     return offer.questions().stream()
+        .filter(question -> !view.assessment().facts().isAnsweredForEach(question.field().id()))
         .filter(question -> !choosesFirst() || question.applies(option, view.assessment().facts()))
         .map(question -> question.in(view.assessment().facts()))
         .toList();

@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.DecisionOption;
@@ -162,11 +164,35 @@ public record DecisionForm(
         EarlierDecision.answeredBy(view, review, step.id()),
         PlanSummary.of(view, item.review(), step),
         StepDocuments.atMeeting(view, review, step.id()),
-        review.tests().stream()
+        criteria(),
+        view.family().hasSeveralSubjects());
+  }
+
+  /**
+   * Gives each subject's result, after their own answers to the questions that the form leaves out.
+   */
+  private List<AnswerLine> criteria() {
+    List<SubjectView> subjects = SubjectView.all(view);
+    Stream<AnswerLine> answers =
+        step.questions().stream()
+            .map(PathwayQuestion::field)
+            .filter(fact -> view.assessment().facts().isAnsweredForEach(fact.id()))
             .map(
-                result ->
-                    new AnswerLine(result.test().name(), TestView.label(result.finding().answer())))
-            .toList());
+                fact ->
+                    new AnswerLine(
+                        fact.label(),
+                        SubjectView.forEach(subjects, own -> fact.displayText(own.of(fact.id())))));
+    Stream<AnswerLine> results =
+        review.tests().stream()
+            .map(ReviewStatus.TestReport::test)
+            .map(
+                test ->
+                    new AnswerLine(
+                        test.name(),
+                        SubjectView.forEach(
+                            subjects,
+                            own -> TestView.label(test.criterion().evaluate(own).answer()))));
+    return Stream.concat(answers, results).toList();
   }
 
   /** What the engine would refuse today says nothing of a meeting whose day is over. */

@@ -43,7 +43,8 @@ public record DecisionPage(
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
       StepDocuments documents,
-      List<AnswerLine> tests) {}
+      List<AnswerLine> tests,
+      boolean severalSubjects) {}
 
   /**
    * Whether the decision can be made now.

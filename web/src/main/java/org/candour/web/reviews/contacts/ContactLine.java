@@ -42,7 +42,8 @@ public record ContactLine(
             .orElse(""));
   }
 
-  private static String warning(Contact person) {
+  /** Returns the tag to show wherever the person appears; empty if there is none. */
+  public static String warning(Contact person) {
     if (person.doNotContact()) {
       return "Do not contact";
     }

@@ -25,6 +25,7 @@ import org.candour.web.common.form.AnswerLine;
  *
  * @param url the page's URL; its forms are below it
  * @param warnings what to know before making contact
+ * @param relationshipUrl where to say whose relative they are; empty if the user cannot
  */
 public record ContactPage(
     CaseHeader head,
@@ -39,6 +40,8 @@ public record ContactPage(
     List<StepLine> steps,
     List<PromiseLine> promises,
     List<Link> letters,
+    boolean needsRelationship,
+    String relationshipUrl,
     List<LogLine> log) {
 
   /**
@@ -83,6 +86,11 @@ public record ContactPage(
         ContactLetter.availableFor(view, person).stream()
             .map(letter -> Link.to(letter.title(), url + Urls.of("letters", letter.code())))
             .toList(),
+        view.needsRelationship(person),
+        view.canManage()
+            ? CaseHeader.url(view.caseView().caller(), view.caseView().reference())
+                + Urls.of("family", "members", person.id())
+            : "",
         view.log(person).stream().map(known -> line(view, known)).toList());
   }
 

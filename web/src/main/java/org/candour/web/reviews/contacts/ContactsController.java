@@ -62,7 +62,7 @@ public class ContactsController extends AbstractController {
         .referredBefore(
             view.caller().user(),
             view.assessment().facts(),
-            view.family().relatives().stream().map(FamilyMember::details).toList())
+            view.family().nonSubjects().stream().map(FamilyMember::details).toList())
         .stream()
         .map(ListRows.CaseRow::reference)
         .filter(other -> !other.equals(view.reference()))

@@ -13,7 +13,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Promise;
-import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
@@ -65,8 +65,7 @@ public record ContactsPage(
         view.lead().map(view::name).orElse(""),
         view.canManage() ? ContactUrls.list(view) + "/lead" : "",
         lines(view, StepItems.ForEach.FAMILY_MEMBER),
-        view.canManage()
-            && caseView.family().relatives().stream().allMatch(caseView.family()::isAnySubject),
+        view.canManage() && caseView.family().nonSubjects().isEmpty(),
         lines(view, StepItems.ForEach.PRACTITIONER),
         additions,
         view.isEditable() ? ContactUrls.list(view) + "/practitioner" : "",
@@ -97,8 +96,15 @@ public record ContactsPage(
   }
 
   private static List<ContactLine> lines(ContactsView view, StepItems.ForEach list) {
+    List<String> subjects =
+        view.caseView().family().subjects().stream().map(FamilyMember::id).toList();
     return view.contacts().in(list).stream()
-        .sorted(Comparator.comparing(person -> !person.id().equals(Family.SUBJECT)))
+        .sorted(
+            Comparator.comparing(
+                person ->
+                    subjects.contains(person.id())
+                        ? subjects.indexOf(person.id())
+                        : subjects.size()))
         .map(person -> ContactLine.of(view, person))
         .toList();
   }

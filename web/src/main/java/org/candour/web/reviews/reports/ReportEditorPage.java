@@ -12,7 +12,7 @@ import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
@@ -71,7 +71,13 @@ public record ReportEditorPage(
     if (view.caller().canManageCases()) {
       destinations.put("history", caseUrl + "/history");
       if (section.template().shows().contains(ReportTemplate.Listing.FAMILY)) {
-        destinations.put("family", caseUrl + Urls.of("family", "members", Family.SUBJECT));
+        List<FamilyMember> subjects = view.family().subjects();
+        destinations.put(
+            "family",
+            caseUrl
+                + (subjects.size() > 1
+                    ? "/family/list"
+                    : Urls.of("family", "members", subjects.get(0).id())));
       }
     }
     return new SectionEditor(

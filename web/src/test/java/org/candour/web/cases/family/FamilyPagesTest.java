@@ -15,6 +15,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,5 +136,24 @@ class FamilyPagesTest {
 
     assertThat(render("member", fixture.view("manager"), form("relative-2").page(List.of())))
         .contains("<option value=\"relative-1\" selected>");
+  }
+
+  @Test
+  void with_several_subjects_a_relationship_says_whose_it_is() {
+    fixture.does(
+        "manager",
+        new FamilyEvent.RelativeAdded("relative-3", Map.of("name", new Value.Text("Sam Finch"))),
+        new FamilyEvent.SubjectRecorded("relative-3", Map.of()));
+    CaseView view = fixture.view("manager");
+
+    assertThat(form("", "detail-relationship", "son").errors())
+        .extracting(FieldError::control)
+        .containsExactly("detail-related-to");
+    assertThat(form("relative-1", "detail-related-to", "subject").command())
+        .contains(
+            new FamilyCommand.ChangeFamilyMember(
+                "relative-1", Map.of("related-to", new Value.Choice("subject"))));
+    assertThat(render("family", view, FamilyPage.of(view, ChronologyFilter.none(), "")))
+        .contains("id=\"about-2\"", "Mother, not recorded whose");
   }
 }

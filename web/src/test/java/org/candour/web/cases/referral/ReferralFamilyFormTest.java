@@ -64,4 +64,25 @@ class ReferralFamilyFormTest {
         .extracting(FieldError::control)
         .containsExactly("relative-1-name", "relative-2-born");
   }
+
+  @Test
+  void asks_whose_relative_a_person_is_once_there_are_several_subjects() {
+    ReferralFamilyForm form =
+        form(
+            "relative-1-relationship",
+            "son",
+            "relative-1-related-to",
+            "5",
+            "relative-2-relationship",
+            "daughter",
+            "relative-5-name",
+            "Walter Finch",
+            "relative-5-subject",
+            "yes");
+
+    assertThat(form.errors(TODAY))
+        .extracting(FieldError::control)
+        .containsExactly("relative-2-related-to");
+    assertThat(form.relatives().get(0)).containsEntry("related-to", new Value.Choice("relative-3"));
+  }
 }

@@ -180,4 +180,24 @@ class ContactPagesTest {
             "href=\"#promise\">Enter an answer for “What was promised”",
             "href=\"#by\">Enter the day, month and year");
   }
+
+  @Test
+  void ask_whose_relative_someone_is_if_the_record_does_not_say() {
+    CasePageFixture fixture =
+        twoOfThreeTold()
+            .with(
+                new FamilyEvent.SubjectRecorded("relative-2", Map.of()),
+                new FamilyEvent.FamilyMemberChanged(
+                    "relative-1", Map.of("relationship", new Value.Choice("father"))));
+    ContactsView view = view(fixture);
+    Contact father = view.contacts().person("relative-1").orElseThrow();
+
+    assertThat(render("contacts/contact.vm", view, ContactPage.of(view, father)))
+        .contains("Whose relative is Ann", "/family/members/relative-1");
+
+    fixture.with(
+        new FamilyEvent.FamilyMemberChanged(
+            "relative-1", Map.of("related-to", new Value.Choice("subject"))));
+    assertThat(view(fixture).needsRelationship(father)).isFalse();
+  }
 }
