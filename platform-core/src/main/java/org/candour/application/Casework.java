@@ -77,6 +77,7 @@ import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.RestoreTaskService;
 import org.candour.application.work.reminders.NoticeService;
 import org.candour.application.work.reminders.ReminderService;
 import org.candour.application.work.worklist.ListService;
@@ -184,6 +185,11 @@ public class Casework {
   @Produces
   public MeetingService meetings() {
     return new MeetingService(runner, queries);
+  }
+
+  @Produces
+  public RestoreTaskService restoreTasks() {
+    return new RestoreTaskService(runner, queries);
   }
 
   @Produces

@@ -13,6 +13,7 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailureException;
+import org.candour.proof.TreeHeadDirectory;
 import org.eclipse.persistence.sessions.UnitOfWork;
 
 /** The JPA implementation of the store. Each transaction has its own entity manager. */
@@ -25,6 +26,7 @@ public class JpaStore implements Store {
   private final EntityManagerFactory factory;
   private final Runnable evictConnections;
   private final Optional<Duration> queryTimeout;
+  private final Optional<TreeHeadDirectory> recoveryLogs;
 
   /**
    * Creates the store.
@@ -33,20 +35,29 @@ public class JpaStore implements Store {
    *     read-only or cannot hold more prepared statements
    */
   JpaStore(EntityManagerFactory factory, Runnable evictConnections) {
-    this(factory, evictConnections, Optional.empty());
+    this(factory, evictConnections, Optional.empty(), Optional.empty());
     JpaRowAccess.prepare(factory);
   }
 
   private JpaStore(
-      EntityManagerFactory factory, Runnable evictConnections, Optional<Duration> queryTimeout) {
+      EntityManagerFactory factory,
+      Runnable evictConnections,
+      Optional<Duration> queryTimeout,
+      Optional<TreeHeadDirectory> recoveryLogs) {
     this.factory = factory;
     this.evictConnections = evictConnections;
     this.queryTimeout = queryTimeout;
+    this.recoveryLogs = recoveryLogs;
+  }
+
+  /** Returns a store whose transactions write their recovery logs to this directory. */
+  public Store loggingTo(TreeHeadDirectory folder) {
+    return new JpaStore(factory, evictConnections, queryTimeout, Optional.of(folder));
   }
 
   @Override
   public Store withLongTimeout() {
-    return new JpaStore(factory, evictConnections, Optional.of(LONG_TIMEOUT));
+    return new JpaStore(factory, evictConnections, Optional.of(LONG_TIMEOUT), recoveryLogs);
   }
 
   @Override
@@ -55,11 +66,11 @@ public class JpaStore implements Store {
     boolean committing = false;
     try {
       Connection connection = begin(em);
-      JpaTx tx = new JpaTx(new JpaRowAccess(em), new Sql(connection));
+      JpaTx tx = new JpaTx(new JpaRowAccess(em), new Sql(connection), recoveryLogs);
       T result = work.in(tx);
       committing = true;
       em.getTransaction().commit();
-      tx.commitActions().forEach(Runnable::run);
+      tx.runCommitActions();
       return result;
     } catch (WriteConflictException e) {
       throw e;

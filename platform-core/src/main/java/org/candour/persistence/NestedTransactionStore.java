@@ -64,7 +64,7 @@ public final class NestedTransactionStore implements Store {
     try {
       Savepoint savepoint = connection.setSavepoint();
       try {
-        JpaTx nested = new JpaTx(enclosing.rows(), enclosing.sql());
+        JpaTx nested = new JpaTx(enclosing.rows(), enclosing.sql(), enclosing.recoveryLogs());
         T result = work.in(nested);
         nested.commitActions().forEach(enclosing::afterCommit);
         return result;

@@ -10,6 +10,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManagerFactory;
 import javax.sql.DataSource;
 import org.candour.application.common.store.Store;
+import org.candour.proof.TreeHeadDirectory;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
@@ -68,9 +69,9 @@ public class StoreProducer {
 
   @Produces
   @ApplicationScoped
-  Store store() {
+  Store store(TreeHeadDirectory folder) {
     JpaStore store = new JpaStore(factory, connections.getHikariPoolMXBean()::softEvictConnections);
     TimestampRoundTripCheck.check(store);
-    return store;
+    return store.loggingTo(folder);
   }
 }

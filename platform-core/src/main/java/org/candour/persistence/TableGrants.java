@@ -49,6 +49,9 @@ final class TableGrants {
       rights.put(table, NO_DELETE);
     }
     rights.put("restored", Set.of("SELECT", "UPDATE(settled_at)"));
+    rights.put("lost_period", Set.of("SELECT", "INSERT", "UPDATE(completed_at,completed_by)"));
+    rights.put("lost_item", APPEND_ONLY);
+    rights.put("reference_gap", APPEND_ONLY);
     rights.put("refusal", Set.of("SELECT")); // written only by an earlier release
     rights.put("personal_value", Set.of("SELECT", "INSERT", "UPDATE(content,erased_at,salt)"));
     rights.put(

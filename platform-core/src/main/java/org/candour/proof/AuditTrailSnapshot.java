@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * A consistent snapshot of one partnership's audit trail. It is read in parts, so memory use does
@@ -43,6 +44,9 @@ public interface AuditTrailSnapshot {
 
   /** Returns the last case reference number issued in each year. */
   Map<Integer, Long> lastNumbers();
+
+  /** Returns the reference numbers of a year that restores skipped. */
+  LongPredicate skippedNumbers(int year);
 
   /** Returns the references in the case list. */
   Set<String> references();

@@ -53,7 +53,7 @@ public final class AuditTrailVerifier {
     violations.replaceAll(this::explained);
     checkMissingJournals(heads);
     checkLostHeads(heads);
-    new ProjectionVerifier(snapshot).run().forEach(this::addViolation);
+    new ProjectionVerifier(snapshot, !restored.isEmpty()).run().forEach(this::addViolation);
     return new VerificationReport(
         "Partnership " + snapshot.partnership(), found(heads), violations, notes(heads));
   }

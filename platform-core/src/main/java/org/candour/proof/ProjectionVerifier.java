@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,7 +18,11 @@ final class ProjectionVerifier {
   private final AuditTrailSnapshot snapshot;
   private final List<IntegrityViolation> violations = new ArrayList<>();
 
-  ProjectionVerifier(AuditTrailSnapshot snapshot) {
+  /** Whether the audit trail has a signed restore, without which no number may be skipped. */
+  private final boolean restored;
+
+  ProjectionVerifier(AuditTrailSnapshot snapshot, boolean restored) {
+    this.restored = restored;
     this.snapshot = snapshot;
   }
 
@@ -77,8 +82,9 @@ final class ProjectionVerifier {
         .forEach(
             (year, last) -> {
               Set<Long> used = given.getOrDefault(year, Set.of());
+              LongPredicate skipped = restored ? snapshot.skippedNumbers(year) : number -> false;
               for (long number = 1; number <= last; number++) {
-                if (!used.contains(number)) {
+                if (!used.contains(number) && !skipped.test(number)) {
                   violations.add(
                       new IntegrityViolation(
                           IntegrityViolation.Kind.COUNT,

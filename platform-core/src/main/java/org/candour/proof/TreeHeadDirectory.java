@@ -1,6 +1,7 @@
 package org.candour.proof;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,10 +20,19 @@ import java.util.stream.Stream;
 
 /**
  * The directory that stores signed tree heads outside the database. Each partnership has a file of
- * heads and a file of their public keys. Files are append-only, and writes are synced to disk
- * before returning.
+ * heads, a file of their public keys and a recovery log. Files are append-only, and writes are
+ * synced to disk before returning.
  */
 public final class TreeHeadDirectory {
+  /** The line that says that a recovery log covers everything in the partnership's journals. */
+  public static final String LOG_COMPLETE = "complete";
+
+  /** The suffix of a recovery log, in which releases up to 1.0.0 keep erasures only. */
+  private static final String LOG = ".erased";
+
+  /** A file lock belongs to the process, and closing any reader of the file releases it. */
+  private static final Object APPEND_LOCK = new Object();
+
   private static final String END = "\n\n";
   private static final String RESTORED = "restored ";
 
@@ -40,32 +51,47 @@ public final class TreeHeadDirectory {
     return folder.resolve(partnership + ".heads");
   }
 
+  /** Returns the lines of a partnership's recovery log, which a restore repeats. */
+  public Set<String> readLog(String partnership) throws IOException {
+    Path file = folder.resolve(partnership + LOG);
+    return Files.exists(file) ? new LinkedHashSet<>(lines(file)) : Set.of();
+  }
+
+  /** Tolerates a character that a power failure cut in two. */
+  private static List<String> lines(Path file) throws IOException {
+    synchronized (APPEND_LOCK) {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+    }
+  }
+
   /**
-   * Returns a partnership's erased personal values, each as a line with the subject and value id.
+   * Copies one of the directory's files. A log's copy will lack later lines, so is not complete.
    */
-  public Set<String> erased(String partnership) throws IOException {
-    Path file = folder.resolve(partnership + ".erased");
-    return Files.exists(file) ? Set.copyOf(Files.readAllLines(file)) : Set.of();
+  public static void backUp(Path file, OutputStream out) throws IOException {
+    if (!file.toString().endsWith(LOG)) {
+      Files.copy(file, out);
+      return;
+    }
+    for (String line : lines(file)) {
+      if (!line.equals(LOG_COMPLETE)) {
+        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+    }
   }
 
-  /** Returns whether the partnership has a list of erased values here. */
-  public boolean hasErasureList(String partnership) {
-    return Files.exists(folder.resolve(partnership + ".erased"));
-  }
-
-  /** Returns whether any partnership has such a list here. */
-  public boolean hasErasureLists() throws IOException {
+  /** Returns whether any partnership has a recovery log here. */
+  public boolean hasLogs() throws IOException {
     if (!Files.isDirectory(folder)) {
       return false;
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.anyMatch(file -> file.toString().endsWith(".erased"));
+      return files.anyMatch(file -> file.toString().endsWith(LOG));
     }
   }
 
-  /** Appends to the list of erased values. */
-  public void erased(String partnership, Collection<String> values) throws IOException {
-    append(folder.resolve(partnership + ".erased"), values);
+  /** Appends to a partnership's recovery log. */
+  public void appendToLog(String partnership, Collection<String> lines) throws IOException {
+    append(folder.resolve(partnership + LOG), lines);
   }
 
   /**
@@ -94,7 +120,13 @@ public final class TreeHeadDirectory {
     return folder.resolve("restored.txt");
   }
 
-  private synchronized void append(Path file, Collection<String> lines) throws IOException {
+  private void append(Path file, Collection<String> lines) throws IOException {
+    synchronized (APPEND_LOCK) {
+      appendWithFileLock(file, lines);
+    }
+  }
+
+  private void appendWithFileLock(Path file, Collection<String> lines) throws IOException {
     Files.createDirectories(folder);
     try (FileChannel channel =
             FileChannel.open(

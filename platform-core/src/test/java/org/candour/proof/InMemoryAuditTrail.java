@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * The in-memory audit trail of a small partnership, in the format that the service writes, for
@@ -283,5 +284,10 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
   @Override
   public Set<String> references() {
     return references;
+  }
+
+  @Override
+  public LongPredicate skippedNumbers(int year) {
+    return number -> false;
   }
 }

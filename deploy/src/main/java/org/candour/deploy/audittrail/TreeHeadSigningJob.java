@@ -104,7 +104,7 @@ public class TreeHeadSigningJob implements Job {
 
   /**
    * Signs recent changes once the last request has ended. A restore begins with a shutdown, and
-   * repeats only the erasures that signing has listed.
+   * signing brings the recovery log up to date.
    */
   void signAtShutdown(@Observes @BeforeDestroyed(ApplicationScoped.class) Object application) {
     Instant deadline = clock.instant().plus(TIME_AT_SHUTDOWN);

@@ -120,7 +120,7 @@ class EncryptedBackupTest {
       Files.copy(otherKey, rotated);
       Files.writeString(rotated, Files.readString(otherKey) + Files.readString(key));
 
-      to.installation.headsFolder().erased("kent", List.of());
+      to.installation.headsFolder().appendToLog("kent", List.of());
       to.restore(backup, serviceKeys, Map.of(KEY, rotated.toString()))
           .expect(
               0,

@@ -46,7 +46,11 @@ class WaysOutTest {
             "ServiceEntries");
     assertThat(callers(ServiceEntries.class, "append"))
         .containsExactlyInAnyOrder(
-            "InviteeHandover", "JournalCopies", "ReferredTextService", "RestoreEntryWriter");
+            "InviteeHandover",
+            "JournalCopies",
+            "ProtectionRepeater",
+            "ReferredTextService",
+            "RestoreEntryWriter");
   }
 
   /** The business handler only takes a meeting down. */

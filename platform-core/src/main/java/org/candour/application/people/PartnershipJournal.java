@@ -145,8 +145,8 @@ public record PartnershipJournal(
     return projected(journal, journal());
   }
 
-  /** Updates the projections after an automatic erasure. */
-  public void reprojectAfterErasure(PartnershipData.StoredJournal before) {
+  /** Updates the projections after the service's own entries. */
+  public void reproject(PartnershipData.StoredJournal before) {
     projected(before, journal());
   }
 

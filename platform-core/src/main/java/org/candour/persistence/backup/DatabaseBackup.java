@@ -212,7 +212,7 @@ public final class DatabaseBackup {
     }
     for (Path file : files) {
       try (OutputStream out = folder.file(BackupFolder.HEADS + "/" + heads.relativize(file))) {
-        Files.copy(file, out);
+        TreeHeadDirectory.backUp(file, out);
       }
     }
   }

@@ -98,7 +98,7 @@ public final class DatabaseRestore {
       boolean signed = backup.verifySignature(own.trusted(copies));
       DatabaseRestore restore = new DatabaseRestore(connection, backup, about);
       restore.checkExternalHeads(storage.heads());
-      boolean erasuresListed = new TreeHeadDirectory(storage.heads()).hasErasureLists();
+      boolean erasuresListed = new TreeHeadDirectory(storage.heads()).hasLogs();
       List<String> emptyTables = restore.tablesToDrop();
       backup.readAll();
       BackupBucketFiles files = BackupBucketFiles.of(backup);
@@ -395,8 +395,9 @@ public final class DatabaseRestore {
     }
     to.println(erasureNotice(erasuresListed, heads, keepSchema));
     to.println(
-        "Appointments ended since the backup are active again, and later legal holds are lost: ask each"
-            + " partnership to review both.");
+        keepSchema
+            ? "Ask each business unit to check the conflicts, restrictions, ended appointments and legal holds since the backup: releases up to 1.0.0 do not apply them again."
+            : "When the service starts, it applies the logged protections again and gives each business unit a task that says what to repeat.");
   }
 
   private String erasureNotice(boolean erasuresListed, Path heads, boolean keepSchema) {
@@ -410,6 +411,6 @@ public final class DatabaseRestore {
             + heads
             + ", so data erased since the backup has been restored. Ask each business"
             + " unit to repeat its erasures."
-        : "Data erased since the backup is erased again when the service starts. Unless it was stopped cleanly, with its database working, ask each business unit to repeat the erasures of its last minutes.";
+        : "Data erased since the backup is erased again when the service starts. If release 1.0.0 or earlier crashed, ask each business unit to repeat the erasures of its last minutes.";
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
@@ -256,6 +257,30 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
             List.of(partnershipId.value()))
         .forEach(e -> numbers.put(e.getKey(), e.getValue()));
     return numbers;
+  }
+
+  @Override
+  public LongPredicate skippedNumbers(int year) {
+    LongPredicate none = number -> false;
+    if (sql.query(
+            "select 1 from information_schema.tables where table_schema = database()"
+                + " and table_name = 'reference_gap'",
+            row -> 1,
+            List.of())
+        .isEmpty()) {
+      return none; // an earlier release's schema
+    }
+    return sql
+        .<LongPredicate>query(
+            "select last_skipped - skipped, last_skipped from reference_gap where partnership = ? and for_year = ?",
+            row -> {
+              long before = row.getLong(1);
+              long last = row.getLong(2);
+              return number -> number > before && number <= last;
+            },
+            List.of(partnershipId.value(), year))
+        .stream()
+        .reduce(none, LongPredicate::or);
   }
 
   @Override

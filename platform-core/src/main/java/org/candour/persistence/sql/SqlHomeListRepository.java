@@ -55,6 +55,7 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
       case IMPORTED_HISTORY -> new Probe("past_review", "true");
       case MINUTES -> new Probe("minutes_turn", "person = ?");
       case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");
+      case LOST_PERIODS -> new Probe("lost_period", "completed_at is null");
       case SETUP_TASKS -> new Probe("begun_with", "true");
       case FAILED_MESSAGES -> new Probe("outbox force index (outbox_state)", "state = 'failed'");
     };

@@ -100,6 +100,22 @@ public final class SqlJournalRepository implements JournalRepository {
   }
 
   @Override
+  public List<StoredEntry> ofKinds(
+      PartnershipId partnership, Collection<String> subjects, Set<String> kinds) {
+    List<Object> values = keys(partnership, kinds);
+    values.addAll(subjects);
+    return sql.query(
+        ENTRIES
+            + "e.kind in ("
+            + Sql.placeholders(kinds)
+            + ")"
+            + (subjects.isEmpty() ? "" : " and s.id in (" + Sql.placeholders(subjects) + ")")
+            + " order by e.subject, e.place",
+        SqlJournalRepository::entry,
+        values);
+  }
+
+  @Override
   public List<StoredValue> valuesOfAll(PartnershipId partnership, Collection<String> subjects) {
     return subjects.isEmpty()
         ? List.of()

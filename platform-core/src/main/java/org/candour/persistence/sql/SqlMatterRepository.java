@@ -19,9 +19,11 @@ public record SqlMatterRepository(Sql sql) implements MatterRepository {
     // a locking read, so that it counts rows committed since this transaction began
     return 1
         + sql.query(
-                "select count(*) from review_case where partnership = ? and reference like ? lock in share mode",
+                "select count(*) + (select coalesce(sum(skipped), 0) from reference_gap"
+                    + " where partnership = ? and for_year = ?)"
+                    + " from review_case where partnership = ? and reference like ? lock in share mode",
                 row -> row.getLong(1),
-                List.of(partnership.value(), prefix + "-" + year + "-%"))
+                List.of(partnership.value(), year, partnership.value(), prefix + "-" + year + "-%"))
             .get(0);
   }
 

@@ -23,6 +23,7 @@ public sealed interface Command
         CaseMigrationCommand,
         CommentCommand,
         CommissionCommand,
+        CompleteRestoreTask,
         DutyCommand,
         ErasureCommand,
         FileCommand,

@@ -90,6 +90,10 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
       previous = stored.hash();
     }
     tx.journals().append(partnership, chained, splitter.values());
+    tx.recoveryLogs()
+        .ifPresent(
+            folder ->
+                new RecoveryLog(partnership, folder).writeOnCommit(tx, chained, splitter.values()));
     return new Appended(chained, splitter.values());
   }
 

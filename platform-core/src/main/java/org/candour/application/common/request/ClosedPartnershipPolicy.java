@@ -5,6 +5,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.Command;
+import org.candour.application.common.command.CompleteRestoreTask;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PersonCommand;
@@ -77,7 +78,8 @@ final class ClosedPartnershipPolicy {
                   entry.sequence() == withdrawal.place()
                       && entry.event() instanceof AppointmentEvent.Appointed);
     }
-    return REMOVE_ACCESS.contains(command.getClass())
+    return command instanceof CompleteRestoreTask
+        || REMOVE_ACCESS.contains(command.getClass())
         || REMOVE_DATA.contains(command.getClass())
         || CONTROL_ERASURE.contains(command.getClass());
   }

@@ -14,10 +14,15 @@ import java.util.function.Supplier;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.Command;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalFormat;
+import org.candour.application.common.journal.RecoveryLog;
+import org.candour.application.common.journal.UnloggedErasureException;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.RefusalRow;
@@ -219,8 +224,14 @@ public final class CommandRunner {
 
   private <T> Outcome<T> inTransaction(boolean hasKey, Store.Work<Supplier<Outcome<T>>> attempt) {
     // with a key, retrying an uncertain commit is safe: the stored reply is found
-    return (hasKey ? store.inIdempotentTransaction(attempt) : store.inTransactionWithRetry(attempt))
-        .get();
+    try {
+      return (hasKey
+              ? store.inIdempotentTransaction(attempt)
+              : store.inTransactionWithRetry(attempt))
+          .get();
+    } catch (UnloggedErasureException e) {
+      return new Outcome.Refused<>(List.of(e.reason()));
+    }
   }
 
   /** Returns the outcome lazily, because a replay runs in a transaction of its own. */
@@ -235,10 +246,21 @@ public final class CommandRunner {
     CommandOptions options = prepared.options();
     Optional<StoredReply> before = options.key().flatMap(key -> reply(user, command, key, tx));
     if (before.isPresent()) {
+      if (erases(command)) {
+        tx.recoveryLogs()
+            .ifPresent(
+                folder -> new RecoveryLog(user.partnership(), folder).requireErasuresLogged(tx));
+      }
       return () -> repeated(before.get(), hash(command, options, subject), replay);
     }
     Outcome<T> done = execute(user, command, options, subject, prepared.work(), request.get());
     return () -> done;
+  }
+
+  private static boolean erases(Command command) {
+    return command instanceof ErasureCommand
+        || command instanceof RetentionCommand.EraseRecord
+        || command instanceof PublicReferralCommand.EraseReferral;
   }
 
   private RequestContext begin(TenantUser user, Store.Tx tx) {

@@ -3,10 +3,13 @@ package org.candour.application.common.request;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -64,6 +67,26 @@ public record ServiceEntries(
               subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
     }
     new JournalWriter(partnership, tx, now).append(id, entries, journal.head(), framework);
+  }
+
+  /** Returns the owner of the journal with this stored id; empty if there is no such journal. */
+  public Optional<JournalSubject> ownerOf(String id) {
+    return tx.journals().newest(partnership, id, 1, 0).stream()
+        .findFirst()
+        .map(StoredEntry::journal)
+        .map(
+            stored ->
+                switch (stored.kind()) {
+                  case CASE -> stored;
+                  case PARTNERSHIP -> JournalSubject.ofPartnership(partnership.value());
+                  case BODY ->
+                      data.history().versions().stream()
+                          .flatMap(version -> version.bodies().keySet().stream())
+                          .filter(body -> Ids.ofBody(body).equals(id))
+                          .findFirst()
+                          .map(JournalSubject::ofBody)
+                          .orElse(stored);
+                });
   }
 
   /** Returns the version in force, or the first version if none is in force yet. */

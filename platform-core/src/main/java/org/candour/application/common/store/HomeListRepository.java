@@ -25,6 +25,7 @@ public interface HomeListRepository {
     IMPORTED_HISTORY,
     RETURN_APPROVALS,
     SETUP_TASKS,
+    LOST_PERIODS,
     FAILED_MESSAGES
   }
 

@@ -80,4 +80,12 @@ public interface JournalRepository {
    * and generated pack files. Returns the number of rows deleted.
    */
   int eraseCopies(PartnershipId partnership, String subject);
+
+  /**
+   * Returns the entries of these kinds, by journal and in order.
+   *
+   * @param subjects the journals to search; empty for all
+   */
+  List<StoredEntry> ofKinds(
+      PartnershipId partnership, Collection<String> subjects, Set<String> kinds);
 }

@@ -1,5 +1,8 @@
 package org.candour.application.common.store;
 
+import java.util.Optional;
+import org.candour.proof.TreeHeadDirectory;
+
 /**
  * The persistence API: transactions and the repositories available in them. It deals in rows and
  * bytes and does not interpret entries.
@@ -72,6 +75,12 @@ public interface Store {
      * Runs the action if this transaction commits, so that a log never reports a rolled-back act.
      */
     void afterCommit(Runnable action);
+
+    /**
+     * Returns where the recovery logs are. Empty outside the server, which catches up when it
+     * signs.
+     */
+    Optional<TreeHeadDirectory> recoveryLogs();
 
     default PartnershipRepository partnerships() {
       return repository(PartnershipRepository.class);

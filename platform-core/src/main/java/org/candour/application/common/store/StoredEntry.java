@@ -2,7 +2,9 @@ package org.candour.application.common.store;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Locale;
 import java.util.Optional;
+import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 
@@ -35,4 +37,10 @@ public record StoredEntry(
     int calendar,
     ByteString content,
     ByteString previous,
-    ByteString hash) {}
+    ByteString hash) {
+  /** Returns the entry's journal, under its stored id. */
+  public JournalSubject journal() {
+    return new JournalSubject(
+        JournalSubject.Kind.valueOf(subjectKind.toUpperCase(Locale.ROOT)), subject);
+  }
+}

@@ -3,7 +3,6 @@ package org.candour.application.records.audittrail;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +10,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
-import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.people.PartnershipJournal;
@@ -123,12 +121,11 @@ record RestoreEntryWriter(
 
   /** Like {@link #eraseAgain}, with another reason, or with none. */
   boolean erase(String id, Set<String> values, Map<String, Value> reason) {
-    List<StoredEntry> stored = tx.journals().newest(partnershipId, id, 1, 0);
-    if (stored.isEmpty()) {
+    Optional<JournalSubject> owner = entries().ownerOf(id);
+    if (owner.isEmpty()) {
       return false; // the journal was created after the backup
     }
-    String kind = stored.get(0).subjectKind().toUpperCase(Locale.ROOT);
-    JournalSubject subject = new JournalSubject(JournalSubject.Kind.valueOf(kind), id);
+    JournalSubject subject = owner.get();
     PartnershipData.StoredJournal before = data.journal(subject, id);
     List<Erasure> erasures =
         before.entries().stream().flatMap(e -> presentValues(e, values).stream()).toList();
@@ -152,7 +149,7 @@ record RestoreEntryWriter(
                 partnershipId, id, RetentionStatus.hold(before.entries()).isPresent(), true);
       }
     } else if (subject.kind() == JournalSubject.Kind.PARTNERSHIP) {
-      partnership().reprojectAfterErasure(before);
+      partnership().reproject(before);
     }
     return true;
   }

@@ -5,15 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.journal.RecoveryLog;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.RestoreRepository;
 import org.candour.application.common.store.admin.RestoreRepository.Restore;
@@ -30,8 +28,8 @@ import org.candour.proof.TreeHeadDirectory;
 /**
  * Recovery that runs at the first startup after a database restore, before any request is served.
  *
- * <p>It records the restore in each partnership's journal, repeats the erasures made since the
- * backup and signs the result. If interrupted, it resumes at the next startup.
+ * <p>It records the restore in each partnership's journal, repeats the protections and erasures
+ * made since the backup and signs the result. If interrupted, it resumes at the next startup.
  */
 @SingletonBean
 public class RestoreRecovery {
@@ -109,14 +107,16 @@ public class RestoreRecovery {
         heads.lostAfter(partnership, kept).stream()
             .map(lostHeads -> lost(restore, lostHeads))
             .toList();
-    Map<String, Set<String>> erased = new TreeMap<>();
-    for (String line : folder.erased(partnership.value())) {
-      String[] value = line.split(" ", 2);
-      erased.computeIfAbsent(value[0], subject -> new TreeSet<>()).add(value[value.length - 1]);
+    RecoveryLog log = new RecoveryLog(partnership, folder);
+    RecoveryLog.Contents logged = log.read();
+    if (!logged.isComplete()) {
+      log.recordGap(clock.instant());
     }
     runner.found(
         partnership,
         (data, tx, now) -> {
+          new LostPeriodRecorder(new ServiceEntries(partnership, tx, data, now), logged)
+              .record(restore);
           new RestoreEntryWriter(partnership, tx, data, now).recordRestore(restored, lost);
           tx.repository(OutboxRepository.class).hold(partnership, MailFailure.RESTORED.code(), now);
           tx.changes().restart(partnership, restore.id());
@@ -124,13 +124,16 @@ public class RestoreRecovery {
           tx.repository(ReleaseRepository.class).setPage(partnership, Optional.empty());
           return true;
         });
-    erased.forEach(
-        (subject, values) ->
-            runner.found(
-                partnership,
-                (data, tx, now) ->
-                    new RestoreEntryWriter(partnership, tx, data, now)
-                        .eraseAgain(subject, values)));
+    // after the protections, which may need the wording that is about to be erased
+    logged
+        .erasures()
+        .forEach(
+            (subject, values) ->
+                runner.found(
+                    partnership,
+                    (data, tx, now) ->
+                        new RestoreEntryWriter(partnership, tx, data, now)
+                            .eraseAgain(subject, values)));
     heads.resumeAfterRestore(partnership, kept);
   }
 

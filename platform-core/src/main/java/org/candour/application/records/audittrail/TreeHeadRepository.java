@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.journal.RecoveryLog;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.proof.MerkleLeaf;
@@ -51,7 +52,7 @@ public interface TreeHeadRepository {
   Map<String, List<Link>> links(PartnershipId partnership, List<String> subjects);
 
   /** Takes the place of the subject for a public referral in the list of {@link #erased} values. */
-  String PUBLIC_REFERRAL = "public-referral";
+  String PUBLIC_REFERRAL = RecoveryLog.PUBLIC_REFERRAL;
 
   /**
    * Lists the erased personal values, each as its subject and id separated by a space. The

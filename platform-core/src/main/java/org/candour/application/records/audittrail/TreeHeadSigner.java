@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.journal.RecoveryLog;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipRepository;
 import org.candour.application.common.store.Store;
@@ -197,10 +198,7 @@ public class TreeHeadSigner {
   }
 
   private Optional<SignedTreeHead> signed(PartnershipId partnership) {
-    return store.inTransactionWithRetry(
-        tx ->
-            new Signing(partnership, tx.repository(TreeHeadRepository.class), tx.partnerships())
-                .sign());
+    return store.inTransactionWithRetry(tx -> new Signing(partnership, tx).sign());
   }
 
   /** Thrown when the audit trail fails an integrity check and must not be signed. */
@@ -215,16 +213,17 @@ public class TreeHeadSigner {
   /** Signs one head within a transaction. */
   private final class Signing {
     private final PartnershipId partnership;
+    private final Store.Tx tx;
     private final TreeHeadRepository heads;
     private final PartnershipRepository partnerships;
     private final Map<String, MerkleLeaf> before = new HashMap<>();
     private final List<MerkleLeaf> newLeaves = new ArrayList<>();
 
-    Signing(
-        PartnershipId partnership, TreeHeadRepository heads, PartnershipRepository partnerships) {
+    Signing(PartnershipId partnership, Store.Tx tx) {
       this.partnership = partnership;
-      this.heads = heads;
-      this.partnerships = partnerships;
+      this.tx = tx;
+      this.heads = tx.repository(TreeHeadRepository.class);
+      this.partnerships = tx.partnerships();
     }
 
     Optional<SignedTreeHead> sign() {
@@ -305,14 +304,12 @@ public class TreeHeadSigner {
         throw new IntegrityException("a signed journal is missing");
       }
       List<String> subjects = new ArrayList<>(changed.keySet());
-      if (!folder.hasErasureList(partnership.value())) {
-        exportErasures(List.of());
-      }
+      List<List<String>> batches = new ArrayList<>();
       for (int from = 0; from < subjects.size(); from += JOURNAL_BATCH_SIZE) {
         List<String> batch =
             subjects.subList(from, Math.min(subjects.size(), from + JOURNAL_BATCH_SIZE));
         Map<String, List<TreeHeadRepository.Link>> links = heads.links(partnership, batch);
-        exportErasures(batch);
+        batches.add(batch);
         for (String subject : batch) {
           newLeaves.add(
               extendedLeaf(
@@ -321,19 +318,14 @@ public class TreeHeadSigner {
                   changed.getOrDefault(subject, Optional.empty())));
         }
       }
+      catchUpLog(batches);
     }
 
-    /**
-     * Records erasures externally before a head covers them, so that they can be repeated after a
-     * restore.
-     */
-    private void exportErasures(List<String> subjects) {
+    /** No head covers an entry that the log lacks, so a failure is retried at the next signing. */
+    private void catchUpLog(List<List<String>> batches) {
       try {
-        List<String> newlyErased = new ArrayList<>(heads.erased(partnership, subjects));
-        newlyErased.removeAll(folder.erased(partnership.value()));
-        if (!newlyErased.isEmpty() || !folder.hasErasureList(partnership.value())) {
-          folder.erased(partnership.value(), newlyErased);
-        }
+        new RecoveryLog(partnership, folder)
+            .catchUp(tx, batches, subjects -> heads.erased(partnership, subjects));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

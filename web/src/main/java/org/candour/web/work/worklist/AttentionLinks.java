@@ -48,6 +48,9 @@ public class AttentionLinks {
   /** Returns everything for the home page: approvals first, then administration. */
   List<Link> all(Caller caller, HomeView.Pending pending, Attention attention) {
     return Stream.of(
+            attention.lostPeriods().stream()
+                .map(period -> RestoreTaskPage.link(caller, period))
+                .toList(),
             publicReferrals(caller, attention.approvals().referrals()),
             referredTexts(caller, attention.referredTexts()),
             approvals(caller, pending, attention.approvals()),

@@ -1,0 +1,56 @@
+package org.candour.web.work.worklist;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import org.candour.application.common.command.CompleteRestoreTask;
+import org.candour.application.work.home.RestoreTaskService;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+
+/** Tells the business unit what to repeat after a restore. */
+@Path("p/{partnership}/lost-work")
+@Controller
+@RequestScoped
+public class RestoreTaskController extends AbstractController {
+  @Inject RestoreTaskService restoreTaskService;
+
+  @GET
+  public Response show(@QueryParam("restore") @DefaultValue("") String restore) {
+    return flow(restore).show();
+  }
+
+  @POST
+  public Response complete(@QueryParam("restore") @DefaultValue("") String restore, FormData data) {
+    return flow(restore)
+        .submit(
+            data,
+            options ->
+                restoreTaskService.complete(user(), new CompleteRestoreTask(restore), options),
+            Urls.of("p", partnership, "work"),
+            FlashMessage.RECORDED);
+  }
+
+  private FormFlow flow(String restore) {
+    Page layout = Page.of(caller(), MenuSection.WORK, "Repeat lost work");
+    return FormFlow.of(
+        form ->
+            restoreTaskService
+                .view(user(), restore)
+                .map(task -> RestoreTaskPage.of(user().partnership(), task))
+                .map(page -> new FormPage("worklist/lost-work.vm", layout, page))
+                .orElseGet(() -> new FormPage("worklist/no-lost-work.vm", layout, "")));
+  }
+}
