@@ -656,6 +656,7 @@ components:
             - diary-entry-removed
             - case-note-added
             - matches-confirmed
+            - protections-recorded
             - finding-recorded
             - finding-classified
             - recommendation-classified

@@ -48,6 +48,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -214,6 +215,7 @@ class CaseEntryDescriptionsTest {
       118 Meeting pack sent: What happens next
       119 Return uploaded | Northshire Police: the file in entry 4.
       120 Report checked: analysis
+      121 Restricted information or an address protected
       """;
 
   private static List<JournalEvent> events() {
@@ -388,7 +390,8 @@ class CaseEntryDescriptionsTest {
         new FamilyEvent.SubjectWithdrawn("relative-1"),
         new ProgressEvent.PackSent("r1", "what-next", "m1"),
         new ReturnEvent.ReturnUploaded("r1", "returns", "police", 4, Map.of()),
-        new ReportEvent.ReportTextChecked("r1", List.of("analysis"), 7));
+        new ReportEvent.ReportTextChecked("r1", List.of("analysis"), 7),
+        new ProtectionEvent.ProtectionsRecorded(List.of(), List.of(), List.of()));
   }
 
   private static Sitting sitting() {

@@ -3,6 +3,8 @@ package org.candour.deploy.jobs;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.store.PartnershipActivity;
@@ -30,6 +32,9 @@ public class HourlyMaintenanceJob extends SweepJob {
   private final PartnershipService partnershipService;
 
   private final Duration sentRetention;
+
+  /** Recording protections reads every case, so a node does it once for each partnership. */
+  private final Set<PartnershipId> backfilled = ConcurrentHashMap.newKeySet();
 
   @Inject
   public HourlyMaintenanceJob(
@@ -71,6 +76,9 @@ public class HourlyMaintenanceJob extends SweepJob {
     mailService.purge(partnership, sentRetention);
     partnershipService.backfillCaseProjections(partnership);
     partnershipService.refreshTasks(partnership);
+    if (!backfilled.contains(partnership) && partnershipService.backfillProtections(partnership)) {
+      backfilled.add(partnership);
+    }
     return activity.nextDay(now);
   }
 }

@@ -25,7 +25,8 @@ class EqualSubjectsTest {
           "AssignmentNotifier",
           "CaseSubject",
           "ContactValidator",
-          "Contacts","DeathEntries",
+          "Contacts",
+          "DeathEntries",
           "Facts",
           "Family",
           "FamilyEntryFormatter",
@@ -38,10 +39,10 @@ class EqualSubjectsTest {
           "SubjectAnswers",
           "SubjectFields",
           "SubjectStorage",
-          "SubjectValidator");
+          "SubjectValidator",
+          "WarnedAddresses");
 
   private static final Set<String> RELEASED_API = Set.of("FamilyCommandParser", "FamilyResponse");
-
 
   private static final Map<Class<?>, Set<String>> FIRST_SUBJECT =
       Map.of(

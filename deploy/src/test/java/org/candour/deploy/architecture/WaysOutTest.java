@@ -48,6 +48,7 @@ class WaysOutTest {
         .containsExactlyInAnyOrder(
             "InviteeHandover",
             "JournalCopies",
+            "ProtectionBackfill",
             "ProtectionRepeater",
             "ReferredTextService",
             "RestoreEntryWriter");

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,12 +26,17 @@ import org.candour.application.assurance.learning.LearningItem;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DisclosureCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.journal.Redactor;
@@ -50,6 +56,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -197,6 +204,90 @@ class SharedTextTest {
                 NOW));
     assertThat(sharedFindings()).contains("Kasimir");
     assertThat(referred(reference)).isEmpty();
+  }
+
+  @Test
+  void is_checked_for_a_linked_cases_people_who_are_named_only_to_its_readers() {
+    String reference = refer("Perrin Oakshott");
+    String linked = refer("Isolde Farthingale");
+    done(
+        casework
+            .caseLinks()
+            .execute(
+                UNIT,
+                reference,
+                new CaseLinkCommand.LinkCase(linked, CaseLinkEvent.Relation.SAME_FAMILY),
+                NOW));
+    assertThat(refusal(action(reference, "Visit Isolde.", NOW))).contains("“Isolde”");
+
+    done(
+        casework
+            .access()
+            .execute(
+                UNIT,
+                linked,
+                new AccessCommand.DeclareConflict(UNIT.person(), "A relative."),
+                NOW));
+    done(action(reference, "Visit Isolde.", NOW));
+  }
+
+  @Test
+  void is_checked_for_restricted_sentences_however_they_are_punctuated() {
+    String reference = refer("Wilfred Garrowby");
+    done(
+        onCase(
+            reference,
+            "{'do': 'do-step', 'review': 'review-1', 'step': 'threshold-agreement', 'answer': 'strategy-meeting'}",
+            NOW));
+    String step = "agency-information";
+    TenantUser police = user("tom-ferris");
+    done(
+        casework
+            .returnRequests()
+            .execute(
+                UNIT,
+                reference,
+                new ReturnRequestCommand.RequestReturns(
+                    REVIEW,
+                    step,
+                    Set.of("tvp"),
+                    List.of(),
+                    Map.of("tvp", police.person()),
+                    Map.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(),
+                    Map.of(),
+                    false),
+                NOW));
+    done(
+        casework
+            .returns()
+            .execute(
+                police,
+                reference,
+                new ReturnCommand.SendReturn(
+                    REVIEW,
+                    step,
+                    "tvp",
+                    Optional.of("return"),
+                    Map.of("what-is-known", new Value.Text("The uncle's phone is watched.")),
+                    Map.of()),
+                NOW));
+    done(
+        casework
+            .returnChanges()
+            .execute(
+                police,
+                reference,
+                new ReturnChangeCommand.RestrictReturn(
+                    REVIEW, step, "tvp", Set.of("what-is-known"), Set.of()),
+                NOW));
+
+    assertThat(refusal(action(reference, "The uncle’s phone is watched.", CONFIRMED)))
+        .contains("an agency has restricted");
+    assertThat(refusal(item(UNIT, "The uncle’s phone is watched", NOW)))
+        .contains("an agency has restricted");
   }
 
   @Test

@@ -24,6 +24,7 @@ import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ProtectionRecorder;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
@@ -113,7 +114,9 @@ public record CaseCommandHandler(CommandContext context) {
   private UpdatedCase write(
       CaseRow row, PartnershipData.StoredJournal journal, List<JournalEntry> accepted) {
     List<JournalEntry> entries =
-        new DisclosureGate(context).pass(Optional.of(row), journal.entries(), accepted);
+        withProtections(
+            journal.entries(),
+            new DisclosureGate(context).pass(Optional.of(row), journal.entries(), accepted));
     List<JournalEntry> all = journal.entries().plus(entries);
     Optional<DerivedCase> before = context.data().cases().alreadyDerived(row.id(), journal);
     JournalWriter writer = context.writer();
@@ -137,6 +140,10 @@ public record CaseCommandHandler(CommandContext context) {
     writer.updateCase(row.id(), head, derived);
     CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived));
     return new UpdatedCase(row, all, derived.assessment(), head);
+  }
+
+  List<JournalEntry> withProtections(List<JournalEntry> journal, List<JournalEntry> added) {
+    return new ProtectionRecorder(context.tx(), context.data()).follow(journal, added);
   }
 
   private DerivedCase derived(String id, List<JournalEntry> all) {
@@ -167,6 +174,7 @@ public record CaseCommandHandler(CommandContext context) {
     if (context.data().cases().isMatter(refer.type())) {
       accepted = new DisclosureGate(context).pass(Optional.empty(), List.of(), accepted);
     }
+    accepted = withProtections(List.of(), accepted);
     DerivedCase derived = derived(id, accepted);
     if (derived.assessment().reviews().isEmpty()
         && context
@@ -185,7 +193,8 @@ public record CaseCommandHandler(CommandContext context) {
 
   /** Creates a case from work done elsewhere, which sends no email and raises no agenda item. */
   public UpdatedCase createQuietly(String id, List<JournalEntry> entries) {
-    return create(id, entries, derived(id, entries), CaseListeners::enqueueWebhooks);
+    List<JournalEntry> all = withProtections(List.of(), entries);
+    return create(id, all, derived(id, all), CaseListeners::enqueueWebhooks);
   }
 
   private UpdatedCase create(

@@ -52,7 +52,11 @@ record CaseEraser(CaseCommandHandler cases) {
     cases
         .context()
         .writer()
-        .append(row.id(), entries, journal.head(), cases.context().caller().framework());
+        .append(
+            row.id(),
+            cases.withProtections(journal.entries(), entries),
+            journal.head(),
+            cases.context().caller().framework());
     cases.context().data().eraseValues(row.id(), journal.entries(), events, cases.context().now());
     copies.erase();
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);

@@ -21,11 +21,13 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
@@ -130,6 +132,14 @@ public record CaseView(
     return restrictions.redacted();
   }
 
+  /** Whether the reader has an entry's answers, apart from any restricted words that they quote. */
+  public boolean showsAnswers(long sequence) {
+    return !redacted().contains(sequence)
+        || Journal.of(history).find(sequence).stream()
+            .flatMap(known -> known.entry().event().answers().values().stream())
+            .anyMatch(answer -> answer.displayText().contains(RestrictedWords.MARKER));
+  }
+
   public List<CaseAccessRules.Declaration> toDeclare() {
     return restrictions.toDeclare();
   }
@@ -183,6 +193,7 @@ public record CaseView(
   public CaseView without(RestrictedContent restricted) {
     Set<Long> redacted = new HashSet<>(redacted());
     redacted.addAll(restricted.redactedSequences());
+    Journal rest = restricted.removeFrom(history);
     return new CaseView(
         caller,
         id,
@@ -190,8 +201,10 @@ public record CaseView(
         title,
         framework,
         frameworks,
-        assessment,
-        restricted.removeFrom(history),
+        assessment.plan().isEmpty()
+            ? assessment
+            : assessment.withPlan(ActionPlan.of(rest.asOf(assessment.knownAt()).known())),
+        rest,
         meetings,
         names,
         papers,

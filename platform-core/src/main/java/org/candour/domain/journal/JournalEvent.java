@@ -43,6 +43,7 @@ public sealed interface JournalEvent
         PersonEvent,
         PolicyEvent,
         PrivacyEvent,
+        ProtectionEvent,
         PublicationEvent,
         PublicReferralEvent,
         ReportEvent,

@@ -74,13 +74,25 @@ public record CaseVisibilityFilter(
     CaseReader reader = reader();
     BlindSteps blind = new BlindSteps(reader, assessment);
     List<HiddenStep> unseen = blind.hidden();
-    if (unseen.isEmpty()) {
+    RestrictedContent byAgencies = restrictedFrom(reader);
+    if (unseen.isEmpty() && byAgencies.quotations().isEmpty()) {
       return filter(reader, assessment, caseFile.journal(), unseen);
     }
-    CaseFile rest = caseFile.withJournal(blind.without(unseen, caseFile.journal()));
+    CaseFile rest =
+        caseFile.withJournal(
+            byAgencies.withoutQuotations(blind.without(unseen, caseFile.journal())));
     Assessment reassessed =
         new CaseAssessor(rest, assessment.knownAt(), assessment.about()).assess();
     return filter(reader, reassessed.without(unseen), rest.journal(), unseen);
+  }
+
+  /** Returns what agencies have restricted that the person may not read. */
+  public RestrictedContent restricted() {
+    return restrictedFrom(reader());
+  }
+
+  private RestrictedContent restrictedFrom(CaseReader reader) {
+    return RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
   }
 
   private VisibleCase filter(
@@ -88,8 +100,7 @@ public record CaseVisibilityFilter(
     AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
     EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
     Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
-    RestrictedContent byAgencies =
-        RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
+    RestrictedContent byAgencies = restrictedFrom(reader);
     Journal visible = byAgencies.removeFrom(redactor.redact(entries.visible(), restricted));
     Set<Long> redacted = union(restricted, entries.redactedSequences());
     byAgencies.redactedSequences().stream()
@@ -125,7 +136,8 @@ public record CaseVisibilityFilter(
 
   private Family family(CaseReader reader, Assessment assessment) {
     if (reader.reads(ReviewType.OF_CASE) || reader.handlesContacts()) {
-      return Family.of(caseFile.journal(), assessment.knownAt());
+      return Family.of(
+          restrictedFrom(reader).withoutQuotations(caseFile.journal()), assessment.knownAt());
     }
     return reader.isAskedForReturn()
         ? new DeathsForAgency(caseFile, reader, assessment)
@@ -180,8 +192,10 @@ public record CaseVisibilityFilter(
    * that they own, unless these derive from a step that is blind to them.
    */
   public ActionPlan ownActions() {
-    BlindSteps blind = new BlindSteps(reader(), now);
-    Journal journal = blind.without(blind.hidden(), caseFile.journal());
+    CaseReader reader = reader();
+    BlindSteps blind = new BlindSteps(reader, now);
+    Journal journal =
+        restrictedFrom(reader).withoutQuotations(blind.without(blind.hidden(), caseFile.journal()));
     ActionPlan plan =
         now.plan().isEmpty() ? now.plan() : ActionPlan.of(journal.asOf(now.knownAt()).known());
     ActionOwners owners =

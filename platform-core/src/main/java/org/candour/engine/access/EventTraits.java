@@ -69,6 +69,7 @@ import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -233,6 +234,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.SittingCalledOff.class, DELIBERATION, NO_TEXT, ORIGINAL);
     row(ProgressEvent.SittingPlanned.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);
+    row(ProtectionEvent.ProtectionsRecorded.class, REVIEW, NO_TEXT, ORIGINAL);
     row(PublicReferralEvent.PublicReferralHandled.class, AUDITORS, CONFINED, ORIGINAL);
     row(PublicReferralEvent.ReferralFormSwitched.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(PublicationEvent.ReleaseConfirmed.class, REVIEW, NO_TEXT, MAY_QUOTE);

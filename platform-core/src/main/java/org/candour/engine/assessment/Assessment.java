@@ -231,4 +231,9 @@ public record Assessment(
 
   /** A finding that needs reconsidering, with the sequence number of its entry. */
   public record Attention(long sequence, Reason reason) {}
+
+  /** Returns a copy with another action plan. */
+  public Assessment withPlan(ActionPlan other) {
+    return new Assessment(times, details, pathways, concerns, other);
+  }
 }

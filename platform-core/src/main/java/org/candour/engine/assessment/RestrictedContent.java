@@ -1,28 +1,32 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ProtectionEvent.AnswerKey;
+import org.candour.domain.journal.ProtectionEvent.CopiedFile;
+import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
+import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ReturnEvent;
-import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
 import org.candour.engine.validation.Journal;
@@ -40,12 +44,12 @@ public final class RestrictedContent {
   /** The restriction that applies to each entry, by sequence number. */
   private final Map<Long, ReturnEvent.ReturnRestricted> byEntry;
 
-  private final List<JournalEntry> source;
+  private final Journal source;
 
   private RestrictedContent(
       Map<Long, ReturnEvent.ReturnRestricted> byEntry, List<JournalEntry> source) {
     this.byEntry = byEntry;
-    this.source = source;
+    this.source = Journal.of(source);
   }
 
   /**
@@ -63,7 +67,56 @@ public final class RestrictedContent {
         }
       }
     }
-    return new RestrictedContent(byEntry, journal);
+    RestrictedContent originals = new RestrictedContent(Map.copyOf(byEntry), journal);
+    for (CopiedFile copy : originals.copiedFiles()) {
+      ReturnEvent.ReturnRestricted restriction = byEntry.get(copy.source());
+      if (restriction != null && !originals.isOfAnotherAgency(copy.place(), restriction)) {
+        byEntry.putIfAbsent(copy.place(), restriction);
+      }
+    }
+    return new RestrictedContent(byEntry, originals.source);
+  }
+
+  /** An agency keeps the use of a file that it sent itself. */
+  private boolean isOfAnotherAgency(long sequence, ReturnEvent.ReturnRestricted restriction) {
+    return source.find(sequence).map(KnownEntry::event).orElse(null)
+            instanceof FileEvent.FileAttached file
+        && file.agency().filter(agency -> !agency.equals(restriction.agency())).isPresent();
+  }
+
+  /** Returns the other copies of restricted files, whether or not they are recorded yet. */
+  public List<CopiedFile> copiedFiles() {
+    if (byEntry.isEmpty()) {
+      return List.of();
+    }
+    Set<CopiedFile> copies = new LinkedHashSet<>();
+    for (ReturnEvent.ReturnRestricted restriction : latest(source)) {
+      for (long original : versionsOf(filesOf(restriction, source), source)) {
+        Set<Long> same = new TreeSet<>(Set.of(original));
+        source
+            .active(ProtectionsRecorded.class)
+            .flatMap(recorded -> recorded.files().stream())
+            .filter(copy -> copy.source() == original)
+            .forEach(copy -> same.add(copy.place()));
+        Set<Value> hashes =
+            source.stream()
+                .filter(entry -> same.contains(entry.sequence()))
+                .flatMap(RestrictedContent::hash)
+                .collect(Collectors.toSet());
+        source.stream()
+            .filter(entry -> hash(entry).anyMatch(hashes::contains))
+            .forEach(entry -> same.add(entry.sequence()));
+        same.remove(original);
+        same.forEach(place -> copies.add(new CopiedFile(place, original)));
+      }
+    }
+    return List.copyOf(copies);
+  }
+
+  private static Stream<Value> hash(JournalEntry entry) {
+    return Stream.ofNullable(entry.event().answers().get(AttachedFile.HASH))
+        .map(Value::open)
+        .filter(hash -> hash instanceof Value.Text && entry.event().attachedFile().isPresent());
   }
 
   /** Returns the restriction in force on one return, which may come before the return is sent. */
@@ -146,6 +199,10 @@ public final class RestrictedContent {
     return restriction != null && restriction.questions().contains(question);
   }
 
+  private boolean covers(AnswerKey answer) {
+    return covers(answer.place(), answer.field());
+  }
+
   /** Returns the entries that attach a restricted file or hold a restricted answer. */
   public Set<Long> sequences() {
     return Set.copyOf(byEntry.keySet());
@@ -154,7 +211,7 @@ public final class RestrictedContent {
   /** Returns the entries that {@link #removeFrom} changes. */
   public Set<Long> redactedSequences() {
     Set<Long> all = new HashSet<>(byEntry.keySet());
-    all.addAll(sectionsWithoutQuotations().keySet());
+    all.addAll(quoting());
     return all;
   }
 
@@ -163,22 +220,12 @@ public final class RestrictedContent {
     return covers(sequence, field.id()) ? field.withLabel(field.label() + LABEL) : field;
   }
 
-  /**
-   * Returns the journal without the restricted answers and files, or a report's quotations of them.
-   */
+  /** Returns the journal without the restricted answers and files, or any copy of them. */
   public Journal removeFrom(List<JournalEntry> journal) {
     if (byEntry.isEmpty()) {
       return Journal.of(journal);
     }
-    Map<Long, JournalEvent> sections = sectionsWithoutQuotations();
-    return Journal.of(
-        journal.stream()
-            .map(
-                entry ->
-                    sections.containsKey(entry.sequence()) && !entry.event().answers().isEmpty()
-                        ? with(entry, sections.get(entry.sequence()))
-                        : withoutRestricted(entry))
-            .toList());
+    return Journal.of(withoutQuotations(journal).stream().map(this::withoutRestricted).toList());
   }
 
   /** Returns the part that is hidden from a reader who may read these restrictions. */
@@ -207,62 +254,46 @@ public final class RestrictedContent {
         .toList();
   }
 
-  /** Returns a search for the restricted answers, as first given and as corrected. */
+  /** Returns the restricted sentences: as first given, as corrected and as quoted. */
   public RestrictedWords words() {
-    List<Value> restricted = new ArrayList<>();
-    List<Value> open = new ArrayList<>();
-    for (JournalEntry entry : byEntry.isEmpty() ? List.<JournalEntry>of() : source) {
-      boolean givesAccount =
-          entry.event() instanceof ReviewEvent.ReviewOpened
-              || (entry.event() instanceof ProgressEvent.StepDone done
-                  && done.agency().isPresent());
-      entry
-          .event()
-          .answers()
-          .forEach(
-              (question, answer) -> {
-                if (covers(entry.sequence(), question) && entry.event().attachedFile().isEmpty()) {
-                  restricted.add(answer);
-                } else if (givesAccount) {
-                  open.add(answer);
-                }
-              });
-    }
-    return new RestrictedWords(restricted, open);
+    return byEntry.isEmpty() ? RestrictedWords.NONE : quoted().words(this::covers);
   }
 
   /**
-   * Returns each saved section of a report that quotes a restricted answer, without those words.
+   * Returns the sentences that may no longer be known as restricted once some answers are erased.
    */
-  private Map<Long, JournalEvent> sectionsWithoutQuotations() {
-    List<JournalEntry> saved =
-        source.stream()
-            .filter(entry -> entry.event() instanceof ReportEvent.ReportSectionSaved)
-            .toList();
-    if (byEntry.isEmpty() || saved.isEmpty()) {
-      return Map.of();
-    }
-    RestrictedWords words = words();
-    Map<Long, JournalEvent> sections = new HashMap<>();
-    for (JournalEntry entry : saved) {
-      Map<String, Value> answers = new HashMap<>(entry.event().answers());
-      answers.replaceAll(
-          (key, answer) ->
-              answer.open() instanceof Value.Text text && words.areIn(text.text())
-                  ? new Value.Text(words.withholdFrom(text.text()))
-                  : answer);
-      if (!answers.equals(entry.event().answers())) {
-        sections.put(entry.sequence(), entry.event().withAnswers(answers));
-      }
-    }
-    return sections;
+  public RestrictedWords lostWith(Predicate<AnswerKey> erased) {
+    return byEntry.isEmpty() ? RestrictedWords.NONE : quoted().lostWith(erased);
+  }
+
+  /** Returns the quotations of restricted answers, whether or not they are recorded yet. */
+  public List<QuotedWords> quotations() {
+    return byEntry.isEmpty()
+        ? List.of()
+        : quoted().all().stream().filter(quoted -> covers(quoted.source())).toList();
+  }
+
+  /** Returns the journal with {@link RestrictedWords#MARKER} in place of each quotation. */
+  public Journal withoutQuotations(List<JournalEntry> journal) {
+    Set<Long> quoting = quoting();
+    return Journal.of(quoting.isEmpty() ? journal : quoted().withhold(quoting, journal));
+  }
+
+  private Set<Long> quoting() {
+    return quotations().stream().map(quoted -> quoted.answer().place()).collect(Collectors.toSet());
+  }
+
+  private RestrictedQuotations quoted() {
+    return source.derive(
+        RestrictedQuotations.class,
+        journal -> new RestrictedQuotations(journal, in(journal)::covers));
   }
 
   /** Returns the journal with {@link RestrictedWords#MARKER} in place of each restricted answer. */
   public Journal markIn(List<JournalEntry> journal) {
     return byEntry.isEmpty()
         ? Journal.of(journal)
-        : Journal.of(journal.stream().map(this::marked).toList());
+        : Journal.of(withoutQuotations(journal).stream().map(this::marked).toList());
   }
 
   private JournalEntry marked(JournalEntry entry) {

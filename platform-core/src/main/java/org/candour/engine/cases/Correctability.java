@@ -14,6 +14,7 @@ import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -51,7 +52,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
               .withRemedy("Lift the legal hold, or place a new one."));
     }
-    if (event instanceof CaseLinkEvent) {
+    if (event instanceof CaseLinkEvent || event instanceof ProtectionEvent) {
       return Optional.of(
           Reason.integrity("place", "That entry cannot be corrected in the history."));
     }

@@ -62,9 +62,12 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
       }
     } else if (!added && event.answers().isEmpty()) {
       refuse("details", "Enter at least one detail to change.");
-} else if (isDeathOfFirstSubject(event)) {
-Deaths.DETAILS.forEach(field -> result.addViolation(field.validate(event.answers().getOrDefault(field.id(), new Value.NotKnown()))));
-validateDates(family.after(event).member(event.member()).orElseThrow());
+    } else if (isDeathOfFirstSubject(event)) {
+      Deaths.DETAILS.forEach(
+          field ->
+              result.addViolation(
+                  field.validate(event.answers().getOrDefault(field.id(), new Value.NotKnown()))));
+      validateDates(family.after(event).member(event.member()).orElseThrow());
     } else if (hasValidAnswers(event)) {
       Family changed = family.after(event);
       FamilyMember member = changed.member(event.member()).orElseThrow();
@@ -81,7 +84,7 @@ validateDates(family.after(event).member(event.member()).orElseThrow());
     return event.member().equals(Facts.FIRST_SUBJECT)
         && event.answers().keySet().equals(Deaths.WITHDRAWAL.keySet())
         && DeathEntries.agreesWithFacts(event, context);
-}
+  }
 
   private void validateDeathOfFirst(Family changed) {
     Facts facts = context.assessment().facts();

@@ -30,18 +30,18 @@ public final class Kinship {
    */
   public Kinship(Family family) {
     this.family = family;
-List<Tie> known;
-do {
-known = ties();
-unresolved.clear();
-for (FamilyMember member : family.members()) {
-List<FamilyMember.Link> links = family.linksOf(member);
-if (links.size() < member.links().size()) {
-unresolved.put(member.id(), "The record does not say whose relative they are.");
-}
-for (FamilyMember.Link link : links) {
-resolve(member, link, known);
-}
+    List<Tie> known;
+    do {
+      known = ties();
+      unresolved.clear();
+      for (FamilyMember member : family.members()) {
+        List<FamilyMember.Link> links = family.linksOf(member);
+        if (links.size() < member.links().size()) {
+          unresolved.put(member.id(), "The record does not say whose relative they are.");
+        }
+        for (FamilyMember.Link link : links) {
+          resolve(member, link, known);
+        }
       }
     } while (ties.size() > known.size());
   }

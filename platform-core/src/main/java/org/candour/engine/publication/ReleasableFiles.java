@@ -11,6 +11,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
@@ -132,17 +133,11 @@ public record ReleasableFiles(
 
   /** Returns the entries that attach a restricted file, or another copy of one. */
   private Set<Long> restrictedFiles() {
-    Set<Long> restricted =
-        RestrictedContent.in(entries.stream().map(KnownEntry::entry).toList()).sequences();
-    Set<String> hashes =
-        entries.stream()
-            .filter(known -> restricted.contains(known.sequence()))
-            .map(ReleasableFiles::hashOf)
-            .filter(hash -> !hash.isEmpty())
-            .collect(Collectors.toSet());
-    return entries.stream()
-        .filter(known -> restricted.contains(known.sequence()) || hashes.contains(hashOf(known)))
-        .map(KnownEntry::sequence)
+    RestrictedContent restricted =
+        RestrictedContent.in(entries.stream().map(KnownEntry::entry).toList());
+    return Stream.concat(
+            restricted.sequences().stream(),
+            restricted.copiedFiles().stream().map(ProtectionEvent.CopiedFile::place))
         .collect(Collectors.toSet());
   }
 

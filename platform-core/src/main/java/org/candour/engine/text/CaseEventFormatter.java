@@ -17,6 +17,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -71,6 +72,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof AuditEvent auditEvent) {
       return new AuditEntryFormatter(names).text(auditEvent);
+    }
+    if (event instanceof ProtectionEvent) {
+      return EntryText.of("Restricted information or an address protected");
     }
     if (event instanceof DisclosureEvent) {
       return EntryText.of("Possible personal details confirmed for sharing");

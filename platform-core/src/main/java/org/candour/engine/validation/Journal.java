@@ -5,8 +5,11 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.journal.JournalEntry;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Journal extends AbstractList<JournalEntry> implements RandomAccess {
   private final List<JournalEntry> entries;
   private volatile @Nullable List<KnownEntry> known;
+  private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
   private Journal(List<JournalEntry> entries) {
     this.entries = List.copyOf(entries);
@@ -39,6 +43,13 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
       known = corrected;
     }
     return corrected;
+  }
+
+  /**
+   * Returns something that is slow to derive and depends on these entries alone, deriving it once.
+   */
+  public <T> T derive(Class<T> kind, Function<Journal, T> derivation) {
+    return kind.cast(derived.computeIfAbsent(kind, absent -> derivation.apply(this)));
   }
 
   /** Returns the journal as it was at an instant. */

@@ -3,7 +3,7 @@ package org.candour.engine.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.candour.domain.criteria.Value;
+import org.candour.engine.matching.WordIndex;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,13 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("Restricted words")
 class RestrictedWordsTest {
   private static final RestrictedWords WORDS =
-      new RestrictedWords(
-          List.of(
-              new Value.Text(
-                  "Covert. He sells (class A) drugs.\nArmed. No bail. We are watching him."),
-              new Value.Text("Informant"),
-              new Value.Text("The family moved.")),
-          List.of(new Value.Text("In May the family moved.")));
+      RestrictedWords.of(
+          "Covert. He sells (class A) drugs.\nArmed. No bail. We are watching him.\nInformant\nThe family moved. The uncle's phone is watched.",
+          List.of(new WordIndex("In May the family moved.")));
 
   @ParameterizedTest
   @CsvSource(
@@ -26,6 +22,7 @@ class RestrictedWordsTest {
           """
       “Covert. He sells (class A) drugs. Armed. No bail. We are watching him.” | “#.”
       Police said that he  SELLS (class A) drugs, in May. | Police said that #, in May.
+      Yes, the uncle’s phone – is watched… | Yes, #…
       “Informant” (Police) | “#” (Police)
       An informant was armed. | An informant was armed.
       The family moved. | The family moved.

@@ -32,9 +32,7 @@ public final class NoticeText {
   private static String about(FamilyMember subject, String name, StepStatus notice) {
     EventTime known = notice.schedule().deaths().get(subject.id());
     if (known == null) {
-      return "About "
-          + name
-          + (subject.hasDied() && !notice.isDone() ? ", who has died." : ".");
+      return "About " + name + (subject.hasDied() && !notice.isDone() ? ", who has died." : ".");
     }
     String date =
         subject

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AccessEvent;
@@ -35,6 +36,7 @@ import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -327,6 +329,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   PrivacyEvent.PrivacyNoticeSaved.class,
                   new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
+              Map.entry(
+                  ProtectionEvent.ProtectionsRecorded.class,
+                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  IdentifierKind.RESTRICTED, new Fallback(DECEMBER_31, IdentifierKind.REFERENCE)),
               Map.entry(
                   DisclosureEvent.MatchesConfirmed.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),

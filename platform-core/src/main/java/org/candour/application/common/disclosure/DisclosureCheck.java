@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.DistinctiveSearch;
 import org.candour.application.common.identifiers.Hit;
@@ -18,6 +20,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.RestrictedWords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +40,9 @@ public final class DisclosureCheck {
    *
    * @param shown the matches that the person is told of, in order
    * @param closed the other matches, by case id, which must not affect what the person sees
+   * @param restricted whether it quotes a restricted answer of its own case, which no reason allows
    */
-  public record Matches(List<Hit> shown, Map<String, List<Hit>> closed) {
+  public record Matches(List<Hit> shown, Map<String, List<Hit>> closed, boolean restricted) {
     public boolean isEmpty() {
       return shown.isEmpty() && closed.isEmpty();
     }
@@ -68,17 +72,11 @@ public final class DisclosureCheck {
   public List<Matches> search(List<String> texts, SearchScope scope) {
     IndexedText whole = new IndexedText(String.join("\n", texts));
     List<Search> searches = new ArrayList<>();
-    scope
-        .own()
-        .forEach(
-            (row, details) -> {
-              IdentifierSearch all = new IdentifierSearch(details);
-              if (!all.in(whole).isEmpty()) {
-                searches.add(
-                    new Search(
-                        row, all::in, new IdentifierSearch(details.within(readable(row)))::in));
-              }
-            });
+    for (Map<CaseRow, CaseIdentifiers> cases : List.of(scope.own(), scope.linked())) {
+      cases.forEach(
+          (row, details) ->
+              searchOf(row, details, DisclosureCheck::anyPart, whole).ifPresent(searches::add));
+    }
     others(scope)
         .forEach(
             (row, every) -> {
@@ -86,21 +84,56 @@ public final class DisclosureCheck {
                   scope.others() == SearchScope.Others.PEOPLE
                       ? every.ofPeople(row.reference())
                       : every;
-              DistinctiveSearch all = new DistinctiveSearch(details);
-              if (!scope.exempt().contains(row.id()) && !all.in(whole).isEmpty()) {
-                searches.add(
-                    new Search(
-                        row, all::in, new DistinctiveSearch(details.within(readable(row)))::in));
+              if (scope.own().keySet().stream().anyMatch(own -> own.id().equals(row.id()))) {
+                details = details.restricting(RestrictedWords.NONE);
+              }
+              if (!scope.exempt().contains(row.id())) {
+                searchOf(row, details, DisclosureCheck::distinctive, whole)
+                    .ifPresent(searches::add);
               }
             });
-    IdentifierSearch added = new IdentifierSearch(scope.added());
+    Function<IndexedText, List<Hit>> added = anyPart(scope.added());
     return texts.stream()
-        .map(text -> matches(texts.size() == 1 ? whole : new IndexedText(text), added, searches))
+        .map(
+            text ->
+                matches(texts.size() == 1 ? whole : new IndexedText(text), scope, added, searches))
         .toList();
   }
 
-  private static Matches matches(IndexedText text, IdentifierSearch added, List<Search> searches) {
-    List<Hit> shown = new ArrayList<>(added.in(text));
+  /**
+   * Empty if the text has none of the details, which saves working out what the person can read.
+   */
+  private Optional<Search> searchOf(
+      CaseRow row,
+      CaseIdentifiers details,
+      Function<CaseIdentifiers, Function<IndexedText, List<Hit>>> method,
+      IndexedText text) {
+    Function<IndexedText, List<Hit>> all = method.apply(details);
+    return all.apply(text).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Search(row, all, method.apply(details.within(readable(row)))));
+  }
+
+  private static Function<IndexedText, List<Hit>> anyPart(CaseIdentifiers details) {
+    return withQuotations(new IdentifierSearch(details)::in, details.restricted());
+  }
+
+  private static Function<IndexedText, List<Hit>> distinctive(CaseIdentifiers details) {
+    return withQuotations(new DistinctiveSearch(details)::in, details.restricted().distinctive());
+  }
+
+  private static Function<IndexedText, List<Hit>> withQuotations(
+      Function<IndexedText, List<Hit>> search, RestrictedWords restricted) {
+    return text ->
+        Stream.concat(search.apply(text).stream(), text.quotationsOf(restricted).stream()).toList();
+  }
+
+  private static Matches matches(
+      IndexedText text,
+      SearchScope scope,
+      Function<IndexedText, List<Hit>> added,
+      List<Search> searches) {
+    List<Hit> shown = new ArrayList<>(added.apply(text));
     searches.forEach(search -> shown.addAll(search.readable().apply(text)));
     Map<String, List<Hit>> closed = new TreeMap<>();
     for (Search search : searches) {
@@ -109,7 +142,10 @@ public final class DisclosureCheck {
           .forEach(
               hit -> closed.computeIfAbsent(search.row().id(), id -> new ArrayList<>()).add(hit));
     }
-    return new Matches(Hit.withoutOverlaps(shown), closed);
+    boolean restricted =
+        Stream.concat(Stream.of(scope.added()), scope.own().values().stream())
+            .anyMatch(details -> !text.quotationsOf(details.restricted()).isEmpty());
+    return new Matches(Hit.withoutOverlaps(shown), closed, restricted);
   }
 
   private Map<CaseRow, CaseIdentifiers> others(SearchScope scope) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.store.CaseRow;
@@ -31,8 +32,8 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.access.Reach;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
 /**
@@ -57,22 +58,20 @@ public record DisclosureGate(CommandContext context) {
    */
   public List<JournalEntry> pass(
       Optional<CaseRow> row, List<JournalEntry> journal, List<JournalEntry> added) {
-    SharedTexts texts =
-        new SharedTexts(
-            context.request(), row, Stream.concat(journal.stream(), added.stream()).toList());
+    SharedTexts texts = new SharedTexts(context.request(), row, Journal.of(journal).plus(added));
     DisclosureCheck check = new DisclosureCheck(context.request());
     Map<SharedPassage, List<Hit>> shown = new LinkedHashMap<>();
     for (JournalEntry entry : added) {
       for (SharedPassage passage : passages(texts, entry)) {
         boolean announced = EventTraits.of(entry.event()).reach() == Reach.ANNOUNCED;
-        if (!announced && RestrictedContent.in(journal).words().areIn(passage.text())) {
+        DisclosureCheck.Matches matches =
+            (announced ? new DisclosureCheck(context.request(), Actor.SERVICE.person()) : check)
+                .search(passage.text(), passage.scope());
+        if (!announced && matches.restricted()) {
           throw RollbackException.refused(
               Reason.input(passage.field(), "This quotes an answer that an agency has restricted.")
                   .withRemedy(RestrictedWords.REMEDY));
         }
-        DisclosureCheck.Matches matches =
-            (announced ? new DisclosureCheck(context.request(), Actor.SERVICE.person()) : check)
-                .search(passage.text(), passage.scope());
         matches.closed().keySet().forEach(caseId -> refer(entry, caseId));
         List<Hit> hits = texts.unconfirmed(passage, matches.shown());
         if (!hits.isEmpty()) {
@@ -158,13 +157,14 @@ public record DisclosureGate(CommandContext context) {
               words.size() > MAX_QUOTED
                   ? " There are " + (words.size() - MAX_QUOTED) + " more."
                   : "";
+          String risk =
+              hits.stream().anyMatch(hit -> hit.kind() == IdentifierKind.RESTRICTED)
+                  ? "This may identify a person, or quote an answer that an agency has restricted: "
+                  : "This may identify a person to people who cannot read their case: ";
           reasons.add(
               Reason.input(
                       passage.field(),
-                      "This may identify a person to people who cannot read their case: "
-                          + Sentence.and(words.stream().limit(MAX_QUOTED).toList())
-                          + "."
-                          + more)
+                      risk + Sentence.and(words.stream().limit(MAX_QUOTED).toList()) + "." + more)
                   .withRemedy(REMEDY));
         });
     return RollbackException.refused(List.copyOf(reasons));

@@ -9,12 +9,17 @@ import org.candour.application.common.store.CaseRow;
  * What a text is searched for.
  *
  * @param own the cases that it is tied to, with the details of which any part is a match
+ * @param linked the cases that are linked to its own, which its author may be unable to open
  * @param added further details, which the user is always told of
  * @param others whether the distinctive details of the partnership's other cases count
  * @param exempt the ids of the cases that all its readers read
  */
 public record SearchScope(
-    Map<CaseRow, CaseIdentifiers> own, CaseIdentifiers added, Others others, Set<String> exempt) {
+    Map<CaseRow, CaseIdentifiers> own,
+    Map<CaseRow, CaseIdentifiers> linked,
+    CaseIdentifiers added,
+    Others others,
+    Set<String> exempt) {
   /** How much of the other cases is searched for. */
   public enum Others {
     NONE,
@@ -24,11 +29,11 @@ public record SearchScope(
   }
 
   public static SearchScope of(Map<CaseRow, CaseIdentifiers> own, Others others) {
-    return new SearchScope(own, CaseIdentifiers.none(), others, Set.of());
+    return new SearchScope(own, Map.of(), CaseIdentifiers.none(), others, Set.of());
   }
 
   /** For what is, or may become, public. */
   public static SearchScope ofPublic(CaseIdentifiers own) {
-    return new SearchScope(Map.of(), own, Others.PEOPLE_AND_REFERENCES, Set.of());
+    return new SearchScope(Map.of(), Map.of(), own, Others.PEOPLE_AND_REFERENCES, Set.of());
   }
 }

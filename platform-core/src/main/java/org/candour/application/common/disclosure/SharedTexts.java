@@ -13,6 +13,7 @@ import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
+import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
@@ -31,9 +32,12 @@ import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.access.EventTraits;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
+import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
 import org.candour.engine.validation.Journal;
@@ -230,11 +234,29 @@ public record SharedTexts(
                         && isForReaders(item))
             .map(AgendaEvent.ItemListed::caseId)
             .collect(Collectors.toSet());
+    if (RestrictedContent.in(journal).covers(entry.sequence(), field)) { // it does not quote itself
+      own.replaceAll((tied, details) -> details.restricting(RestrictedWords.NONE));
+    }
     return new SearchScope(
         own,
+        linkedCases(),
         CaseIdentifiers.none(),
         isCase() ? SearchScope.Others.NONE : SearchScope.Others.PEOPLE,
         onAgenda);
+  }
+
+  private Map<CaseRow, CaseIdentifiers> linkedCases() {
+    CaseLoader cases = request.data().cases();
+    return CaseLinks.in(journal).keySet().stream()
+        .flatMap(reference -> request.data().caseOf(reference).stream())
+        .collect(
+            Collectors.toMap(
+                linked -> linked,
+                linked ->
+                    cases
+                        .identifiersIn(
+                            linked, cases.load(linked, request.now()).journal().entries())
+                        .ofPeople(linked.reference())));
   }
 
   /**

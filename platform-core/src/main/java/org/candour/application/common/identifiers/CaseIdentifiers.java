@@ -22,7 +22,9 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.access.EventTraits;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.audit.AuditSubject;
+import org.candour.engine.matching.PlacePhrases;
 
 /**
  * The details in a case that must not be published unnoticed. They come from the whole journal, so
@@ -34,7 +36,8 @@ public record CaseIdentifiers(
     Set<PartialDate> deaths,
     Set<String> addresses,
     Set<String> schools,
-    Set<String> references) {
+    Set<String> references,
+    RestrictedWords restricted) {
 
   /** A school named in running text, such as "St Anne's Primary School". */
   private static final Pattern SCHOOL_IN_TEXT =
@@ -45,6 +48,22 @@ public record CaseIdentifiers(
       Pattern.compile(
           "^((The|A|An|At|In|To|From|By|For|On|When|After|Before|And|But|Her|His|Their|Our|This|No"
               + "|Attended|Attends|Joined|Left|Started|Rang|Called|Visited) )+");
+
+  /** Creates the details of a case that has no restricted answer. */
+  public CaseIdentifiers(
+      Set<String> names,
+      Set<PartialDate> births,
+      Set<PartialDate> deaths,
+      Set<String> addresses,
+      Set<String> schools,
+      Set<String> references) {
+    this(names, births, deaths, addresses, schools, references, RestrictedWords.NONE);
+  }
+
+  /** Returns the same details with these restricted sentences. */
+  public CaseIdentifiers restricting(RestrictedWords words) {
+    return new CaseIdentifiers(names, births, deaths, addresses, schools, references, words);
+  }
 
   public static CaseIdentifiers none() {
     return new CaseIdentifiers(
@@ -138,13 +157,13 @@ public record CaseIdentifiers(
     both.addresses.retainAll(other.addresses);
     both.schools.retainAll(other.schools);
     both.references.retainAll(other.references);
-    return both;
+    return both.restricting(restricted.only(other.restricted.sentences()::contains));
   }
 
   private CaseIdentifiers copy() {
     CaseIdentifiers copy = none();
     copy.addAll(this);
-    return copy;
+    return copy.restricting(restricted);
   }
 
   /** The details of one kind that were looked for. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.matching.PlacePhrases;
 
 /**
  * Finds the details that single out a case among all of a partnership's: full names, house numbers

@@ -2,6 +2,7 @@ package org.candour.application.common.identifiers;
 
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.candour.engine.matching.WordIndex;
 
 /** Tells a name from the everyday word that is spelt the same: Sam Law from "the law". */
 final class EverydayWords {

@@ -8,7 +8,8 @@ public enum IdentifierKind {
   DEATH_DATE("Date of death"),
   ADDRESS("Address"),
   SCHOOL("School or local organisation"),
-  REFERENCE("NHS number or case reference");
+  REFERENCE("NHS number or case reference"),
+  RESTRICTED("Words that an agency has restricted");
 
   private final String label;
 

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.matching.WordIndex;
 
 /** Finds a case's identifiers in text. It prefers a false alarm to a miss. */
 public final class IdentifierSearch {

@@ -3,6 +3,9 @@ package org.candour.application.common.identifiers;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.candour.domain.criteria.SearchNormaliser;
+import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.matching.ApparentText;
+import org.candour.engine.matching.WordIndex;
 
 /** A text that is prepared once, to be searched for the details of many cases. */
 public final class IndexedText {
@@ -45,6 +48,13 @@ public final class IndexedText {
             .filter(at -> ADDRESS_SIGN.matcher(at.group()).find())
             .map(at -> new Part(at.start(), at.end(), SearchNormaliser.of(at.group())))
             .toList();
+  }
+
+  /** Returns where it has any of these sentences. */
+  public List<Hit> quotationsOf(RestrictedWords restricted) {
+    return restricted.in(apparent, words).stream()
+        .map(at -> new Hit(at.start(), at.end(), IdentifierKind.RESTRICTED))
+        .toList();
   }
 
   /** Converts hits in the apparent text to hits in the stored one. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.SearchNormaliser;
+import org.candour.engine.matching.WordIndex;
 
 /**
  * A name, normalised for matching.

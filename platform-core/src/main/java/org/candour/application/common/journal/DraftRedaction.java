@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.CaseMeetingRow;
@@ -67,6 +68,17 @@ public final class DraftRedaction {
       String subject,
       List<JournalEntry> journal,
       List<Erasure> values) {
+    this(partnership, tx, subject, journal, values, UnaryOperator.identity());
+  }
+
+  /** Plans the changes, with a further redaction of each text. */
+  public DraftRedaction(
+      PartnershipId partnership,
+      Store.Tx tx,
+      String subject,
+      List<JournalEntry> journal,
+      List<Erasure> values,
+      UnaryOperator<String> further) {
     this.partnership = partnership;
     this.tx = tx;
     Map<Long, JournalEvent> events =
@@ -78,7 +90,7 @@ public final class DraftRedaction {
         erased.add(new ErasedAnswer(event, erasure.field(), value.open()));
       }
     }
-    this.redactor = new Redactor(erased.stream().map(ErasedAnswer::value).toList());
+    this.redactor = new Redactor(erased.stream().map(ErasedAnswer::value).toList(), further);
     if (!journal.isEmpty() && journal.get(0).subject().kind() == JournalSubject.Kind.CASE) {
       tx.repository(ErasureRepository.class)
           .draftReturns(partnership, subject)
@@ -248,7 +260,7 @@ public final class DraftRedaction {
     return (int) drafts.stream().filter(draft -> draft.kind() == kind).count();
   }
 
-  void apply() {
+  public void apply() {
     drafts.forEach(draft -> draft.writes().forEach(Runnable::run));
   }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
@@ -22,7 +23,10 @@ public final class Redactor {
 
   private final List<Pattern> quotations;
 
-  Redactor(Collection<Value> erased) {
+  private final UnaryOperator<String> further;
+
+  Redactor(Collection<Value> erased, UnaryOperator<String> further) {
+    this.further = further;
     this.quotations =
         erased.stream()
             .flatMap(
@@ -51,7 +55,7 @@ public final class Redactor {
     for (Pattern quotation : quotations) {
       redacted = quotation.matcher(redacted).replaceAll(MARKER);
     }
-    return redacted;
+    return further.apply(redacted);
   }
 
   Value redact(Value value) {

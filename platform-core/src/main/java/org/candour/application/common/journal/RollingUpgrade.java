@@ -10,6 +10,7 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 
@@ -29,7 +30,7 @@ public final class RollingUpgrade {
 
   /** The kinds of entry that this release adds. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
-      Set.of(ReportEvent.ReportTextChecked.class);
+      Set.of(ReportEvent.ReportTextChecked.class, ProtectionEvent.ProtectionsRecorded.class);
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 
@@ -64,6 +65,11 @@ public final class RollingUpgrade {
             || ((isNew || Version1Additions.areUsedBy(policy))
                 && isServing(OLDEST_READINESS_LEASE, tx));
     return waits ? Optional.of(UPGRADING) : Optional.empty();
+  }
+
+  /** Whether {@link #NEW_EVENTS} would be refused now. */
+  public static boolean isUnderWay(Store.Tx tx) {
+    return isServing(PREVIOUS_READINESS_LEASE, tx) || isServing(OLDEST_READINESS_LEASE, tx);
   }
 
   private static void requireStopped(String lease, Store.Tx tx) {

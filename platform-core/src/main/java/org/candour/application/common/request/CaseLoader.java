@@ -31,6 +31,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -172,13 +173,15 @@ public final class CaseLoader {
   /** Returns the identifiers in these entries of a case or matter. */
   public CaseIdentifiers identifiersIn(CaseRow row, List<JournalEntry> entries) {
     List<Framework> versions = data.history().versions();
-    return isMatter(row.kind())
-        ? CaseIdentifiers.ofMatter(entries)
-        : CaseIdentifiers.of(
-            row.reference(),
-            entries,
-            versions.get(versions.size() - 1).agencies(),
-            answerMeanings());
+    CaseIdentifiers details =
+        isMatter(row.kind())
+            ? CaseIdentifiers.ofMatter(entries)
+            : CaseIdentifiers.of(
+                row.reference(),
+                entries,
+                versions.get(versions.size() - 1).agencies(),
+                answerMeanings());
+    return details.restricting(RestrictedContent.in(entries).words());
   }
 
   /** Returns what the answers to the partnership's questions are. */

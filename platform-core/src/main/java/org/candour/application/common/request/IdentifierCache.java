@@ -25,7 +25,11 @@ final class IdentifierCache {
               .expireAfterWrite(AssessmentCache.LIFETIME)
               .scheduler(Scheduler.systemScheduler()),
           MAX_BYTES,
-          tagged -> BYTES_PER_NAME * (tagged.identifiers().names().size() + 3L));
+          tagged ->
+              BYTES_PER_NAME
+                  * (tagged.identifiers().names().size()
+                      + tagged.identifiers().restricted().sentences().size()
+                      + 3L));
 
   Optional<CaseIdentifiers> get(PartnershipId partnership, CaseRow row, List<Integer> policies) {
     return cases

@@ -34,8 +34,7 @@ public record ServiceEntries(
     PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** Appends an entry, and updates its case's projections. */
   public void append(String id, JournalEntry entry) {
-    new JournalWriter(partnership, tx, now)
-        .append(id, List.of(entry), data.journal(entry.subject(), id).head(), framework());
+    write(id, data.journal(entry.subject(), id), List.of(entry));
     if (entry.subject().kind() == JournalSubject.Kind.CASE) {
       data.cases().markChanged(id);
       reproject(id, data.journal(entry.subject(), id));
@@ -66,7 +65,16 @@ public record ServiceEntries(
           new JournalEntry(
               subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
     }
-    new JournalWriter(partnership, tx, now).append(id, entries, journal.head(), framework);
+    write(id, journal, entries);
+  }
+
+  private void write(String id, PartnershipData.StoredJournal journal, List<JournalEntry> entries) {
+    new JournalWriter(partnership, tx, now)
+        .append(
+            id,
+            new ProtectionRecorder(tx, data).follow(journal.entries(), entries),
+            journal.head(),
+            framework());
   }
 
   /** Returns the owner of the journal with this stored id; empty if there is no such journal. */

@@ -11,7 +11,8 @@ import org.candour.application.common.request.RequestContext;
 public record MinutesReader(RequestContext request) {
   /** The versions that the user may read, the newest first. */
   public List<MinutesView> versions(String body, String meeting) {
-    MinutesViewBuilder views = new MinutesViewBuilder(request, body, meeting);
+    MinutesViewBuilder views =
+        new MinutesViewBuilder(request, body, meeting, RestrictedMinutes.WITHHELD);
     List<MinutesView> versions = new ArrayList<>();
     Optional<MinutesView> newest = views.of(Optional.empty()).filter(view -> view.version() > 0);
     newest.ifPresent(versions::add);

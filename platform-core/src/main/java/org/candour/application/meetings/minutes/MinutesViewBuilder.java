@@ -28,7 +28,12 @@ import org.candour.engine.meetings.MinutesStatus.Submission;
 import org.candour.engine.validation.Authority;
 
 /** Builds the {@link MinutesView} for a user. */
-record MinutesViewBuilder(RequestContext request, String body, String meeting) {
+record MinutesViewBuilder(
+    RequestContext request, String body, String meeting, RestrictedMinutes restricted) {
+
+  MinutesViewBuilder(RequestContext request, String body, String meeting) {
+    this(request, body, meeting, RestrictedMinutes.LABELLED);
+  }
 
   /**
    * Returns the minutes to those who administer the body's meetings and to the scrutineer.
@@ -206,7 +211,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         state,
         sent.map(submission -> sending(submission, generator)),
         returned.map(answer -> comment(answer, generator)).orElse(""),
-        parts,
+        parts.stream().map(part -> restricted.apply(part, generator)).toList(),
         version == 0 ? MinutesView.Omissions.NONE : omissions(generator, parts),
         writes,
         awaitsCaller(sent, state),

@@ -315,12 +315,17 @@ record CaseFrontSheet(
   private List<Line> answers(List<KnownEntry> entries, Meaning meaning) {
     List<Line> lines = new ArrayList<>();
     for (Field fact : view.framework().facts().values()) {
-if (fact.meaning() == meaning && view.assessment().facts().isAnsweredForEach(fact.id())) {
-lines.add(new Line(fact.label(),SubjectView.forEach(SubjectView.all(view), own -> twoSentences(fact.displayText(own.of(fact.id()))))));
-} else {
-      Value value = view.assessment().facts().of(fact.id());
-      add(fact, meaning, value, () -> Attribution.ofFact(fact.id(), value, entries), lines);
-}
+      if (fact.meaning() == meaning && view.assessment().facts().isAnsweredForEach(fact.id())) {
+        lines.add(
+            new Line(
+                fact.label(),
+                SubjectView.forEach(
+                    SubjectView.all(view),
+                    own -> twoSentences(fact.displayText(own.of(fact.id()))))));
+      } else {
+        Value value = view.assessment().facts().of(fact.id());
+        add(fact, meaning, value, () -> Attribution.ofFact(fact.id(), value, entries), lines);
+      }
     }
     for (KnownEntry entry : quotable(entries).toList()) {
       String step = entry.event() instanceof StepDone done ? done.step() : Paper.REFERRAL;

@@ -114,7 +114,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->
-                !snapshot.view().redacted().contains(source.sequence())
+                snapshot.view().showsAnswers(source.sequence())
                     || snapshot.takenBack().contains(source.sequence())
                     || !withheldQuestions(source).isEmpty())
         .sorted(

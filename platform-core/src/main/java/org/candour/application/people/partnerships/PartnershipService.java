@@ -69,6 +69,16 @@ public record PartnershipService(QueryRunner queries) {
         + backfill.backfillProgress(partnership);
   }
 
+  /**
+   * Records the protections that stored cases lack. Returns false if it must wait for an upgrade to
+   * end.
+   */
+  public boolean backfillProtections(PartnershipId partnership) {
+    return new ProtectionBackfill(
+            queries.store().withLongTimeout(), queries.cache(), queries.clock())
+        .run(partnership);
+  }
+
   /** Brings task lists into line with the people who have joined or left. */
   public void refreshTasks(PartnershipId partnership) {
     new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())

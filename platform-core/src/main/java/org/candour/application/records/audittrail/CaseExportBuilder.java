@@ -18,8 +18,10 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
@@ -70,6 +72,7 @@ record CaseExportBuilder(
             .map(JournalEntry::sequence)
             .filter(sequence -> !view.redacted().contains(sequence))
             .collect(Collectors.toCollection(HashSet::new));
+    decision.filter(this::canBeProved).ifPresent(made -> sequences.add(made.sequence()));
     sequences.removeAll(withUnprovenErasures(sequences));
     List<StoredEntry> stored = tx.journals().of(partnership, view.id());
     List<EntryWithPath> entries = new ArrayList<>();
@@ -99,6 +102,15 @@ record CaseExportBuilder(
             "summary.txt",
             new ExportSummary(view, shown, decision, facts(shown), now).text() + surveys())
         .zip(key);
+  }
+
+  /**
+   * A text is stored apart from its entry, so one that quotes a restricted answer can be left out.
+   * A table need not be.
+   */
+  private boolean canBeProved(JournalEntry made) {
+    return view.showsAnswers(made.sequence())
+        && made.event().answers().values().stream().noneMatch(Value.Rows.class::isInstance);
   }
 
   private String surveys() {
@@ -155,11 +167,20 @@ record CaseExportBuilder(
   private List<AuditValueRow> values(Set<Long> sequences) {
     return tx.journals().values(partnership, view.id()).stream()
         .filter(v -> sequences.contains(v.sequence()))
-        .map(
-            v ->
-                new AuditValueRow(
-                    v.subject(), v.sequence(), v.id(), v.salt(), v.content(), v.erasedAt(), false))
+        .map(this::valueRow)
         .toList();
+  }
+
+  private AuditValueRow valueRow(StoredValue value) {
+    boolean withheld = view.redacted().contains(value.sequence()) && value.erasedAt().isEmpty();
+    return new AuditValueRow(
+        value.subject(),
+        value.sequence(),
+        value.id(),
+        withheld ? Optional.empty() : value.salt(),
+        withheld ? Optional.empty() : value.content(),
+        value.erasedAt(),
+        withheld);
   }
 
   /** Adds the framework and calendar versions against which the exported entries were validated. */

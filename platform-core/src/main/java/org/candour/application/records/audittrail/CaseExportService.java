@@ -15,6 +15,8 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
 /**
@@ -103,13 +105,16 @@ public class CaseExportService {
   }
 
   private Download file(RequestContext request, CaseView view, Optional<JournalEntry> decision) {
+    CaseView exported = view.withoutRestricted();
     CaseExportBuilder export =
         new CaseExportBuilder(
             request.partnership(),
             request.tx(),
             request.data(),
-            view.withoutRestricted(),
-            decision,
+            exported,
+            decision
+                .flatMap(made -> Journal.of(exported.history()).find(made.sequence()))
+                .map(KnownEntry::entry),
             request.now());
     String name =
         view.reference() + decision.map(d -> "-decision-" + d.sequence()).orElse("") + ".zip";

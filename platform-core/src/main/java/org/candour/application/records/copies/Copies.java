@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.journal.DraftRedaction;
 import org.candour.application.common.request.FileTexts;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
@@ -49,6 +50,7 @@ public final class Copies {
   private final RequestContext request;
   private final FileTexts fileTexts;
   private final CaseRow row;
+  private final List<JournalEntry> ownJournal;
   private final ErasedWords words;
   private final Set<String> lostTexts;
   private final Map<String, JournalCopies> journals = new LinkedHashMap<>();
@@ -67,6 +69,7 @@ public final class Copies {
       List<Erasure> values) {
     this.request = request;
     this.row = row;
+    this.ownJournal = journal;
     this.fileTexts = fileTexts;
     Set<Erasure> chosen =
         journal.stream()
@@ -287,7 +290,9 @@ public final class Copies {
                         : event.answers().values().stream())
                     .flatMap(ReportQuotations::texts)
                     .anyMatch(words::isInOtherText));
-    return about ? JournalCopies.redact(value, text -> words.inOwnText(event, text)) : value;
+    return about
+        ? JournalCopies.redact(value, text -> words.inOwnText(event, words.withoutRestricted(text)))
+        : value;
   }
 
   private static boolean hasSeveralSubjects(JournalEvent event) {
@@ -338,7 +343,14 @@ public final class Copies {
     return List.copyOf(listed);
   }
 
+  /** Plans what the case's unsent work loses: these values, and any part of an erased detail. */
+  public DraftRedaction drafts(List<Erasure> values) {
+    return new DraftRedaction(
+        request.partnership(), request.tx(), row.id(), ownJournal, values, words::inDraft);
+  }
+
   public void erase() {
+    drafts(List.of()).apply();
     journals.forEach((id, copies) -> copies.erase(request, id));
     comments.forEach(comment -> comment.erase(request));
     history().save(request.partnership(), pastReviews);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.DistinctiveSearch;
@@ -14,7 +15,6 @@ import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
@@ -24,8 +24,12 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.access.EventTraits;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.matching.WordIndex;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -42,6 +46,7 @@ final class ErasedWords {
   private final Meanings meanings;
   private final CaseIdentifiers before;
   private final CaseIdentifiers after;
+  private final RestrictedWords restricted;
   private final IdentifierSearch searchBefore;
   private final IdentifierSearch searchAfter;
   private final Map<String, Class<?>> quotable = new HashMap<>();
@@ -63,12 +68,22 @@ final class ErasedWords {
     List<JournalEntry> gone = journal.stream().map(entry -> only(entry, erased::contains)).toList();
     List<JournalEntry> left =
         journal.stream().map(entry -> only(entry, value -> !erased.contains(value))).toList();
-    before = cases.identifiersIn(row, journal).ofPeople(row.reference());
+    before =
+        cases
+            .identifiersIn(row, journal)
+            .ofPeople(row.reference())
+            .restricting(RestrictedWords.NONE);
     after =
         cases
             .identifiersIn(row, left)
             .ofPeople(row.reference())
-            .withoutNames(cases.identifiersIn(row, gone));
+            .withoutNames(cases.identifiersIn(row, gone))
+            .restricting(RestrictedWords.NONE);
+    Set<ProtectionEvent.AnswerKey> answers =
+        erased.stream()
+            .map(value -> new ProtectionEvent.AnswerKey(value.place(), value.field()))
+            .collect(Collectors.toSet());
+    restricted = RestrictedContent.in(journal).lostWith(answers::contains);
     searchBefore = new IdentifierSearch(before);
     searchAfter = new IdentifierSearch(after);
     gone.forEach(this::remember);
@@ -143,6 +158,20 @@ final class ErasedWords {
     return isInOtherText(text) ? withoutDetails(text, true) : text;
   }
 
+  /** Redacts unsent work on this case. */
+  String inDraft(String text) {
+    String rest = withoutRestricted(text);
+    return hasDetails() ? withoutDetails(rest, false) : rest;
+  }
+
+  /**
+   * A quotation outside the case's journal has no record to protect it, so it is erased with its
+   * source.
+   */
+  String withoutRestricted(String text) {
+    return restricted.replaceIn(text, passage -> Value.Erased.MARKER);
+  }
+
   private String withoutDetails(String text, boolean misspeltToo) {
     IndexedText indexed = new IndexedText(text);
     return replace(
@@ -195,13 +224,20 @@ final class ErasedWords {
     return rest;
   }
 
+  /** An erased name is not kept as a misspelling of someone else's, such as a twin's. */
+  private static boolean explains(Hit kept, Hit found) {
+    return kept.covers(found)
+        && (kept.kind() != IdentifierKind.SIMILAR_NAME
+            || found.kind() == IdentifierKind.SIMILAR_NAME);
+  }
+
   private static String replace(String text, List<Hit> hits, List<Hit> remaining) {
     StringBuilder result = new StringBuilder();
     int from = 0;
     for (Hit hit :
         Hit.withoutOverlaps(
             hits.stream()
-                .filter(found -> remaining.stream().noneMatch(kept -> kept.covers(found)))
+                .filter(found -> remaining.stream().noneMatch(kept -> explains(kept, found)))
                 .toList())) {
       result.append(text, from, hit.start()).append(Value.Erased.MARKER);
       from = hit.end();

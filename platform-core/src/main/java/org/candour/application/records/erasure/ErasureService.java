@@ -43,7 +43,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
         scope,
         (request, inventory) -> {
           List<Erasure> values = PersonalValueEraser.toEvent(command, inventory.journal()).erased();
-          return withCopies(request, inventory, values, redaction(request, inventory, values));
+          return withCopies(request, inventory, values, List.of());
         });
   }
 
@@ -62,24 +62,27 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
         erasedDrafts.add(minutes.row());
       }
     }
-    DraftRedaction redaction = redaction(request, inventory, values);
-    redaction.exclude(erasedDrafts);
-    return withCopies(request, inventory, values, redaction);
+    return withCopies(request, inventory, values, erasedDrafts);
   }
 
   private ErasureImpact withCopies(
-      RequestContext request, Inventory inventory, List<Erasure> values, DraftRedaction redaction) {
+      RequestContext request,
+      Inventory inventory,
+      List<Erasure> values,
+      List<Object> erasedDrafts) {
+    Optional<Copies> copies =
+        request
+            .tx()
+            .cases()
+            .byId(request.partnership(), inventory.subject())
+            .map(row -> new Copies(request, runner.fileTexts(), row, inventory.journal(), values));
+    DraftRedaction redaction =
+        copies
+            .map(found -> found.drafts(values))
+            .orElseGet(() -> redaction(request, inventory, values));
+    redaction.exclude(erasedDrafts);
     return ErasureImpact.ofValues(request, inventory.subject(), redaction)
-        .with(
-            request
-                .tx()
-                .cases()
-                .byId(request.partnership(), inventory.subject())
-                .map(
-                    row ->
-                        new Copies(request, runner.fileTexts(), row, inventory.journal(), values)
-                            .listed())
-                .orElse(List.of()));
+        .with(copies.map(Copies::listed).orElse(List.of()));
   }
 
   private static DraftRedaction redaction(

@@ -14,10 +14,10 @@ import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.matching.WordIndex;
 
 /** Finds where free text repeats recorded details. It does not find a paraphrase. */
 final class DetailSearch {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.engine.matching.WordIndex;
 
 /**
  * What the partnership holds in one case, meeting or person's record, as the user may see it. The

@@ -12,10 +12,10 @@ import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PlainPassages;
+import org.candour.engine.matching.WordIndex;
 
 /**
  * Replaces chosen names in generated text.

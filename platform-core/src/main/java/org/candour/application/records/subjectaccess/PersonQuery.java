@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.matching.WordIndex;
 
 /** The person to search for. A text matches if it has any of the names, or the date of birth. */
 public final class PersonQuery {

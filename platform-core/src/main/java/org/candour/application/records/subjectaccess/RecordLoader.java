@@ -88,8 +88,9 @@ record RecordLoader(RequestContext request) {
         if (entry.event().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
           List<Topic> ofAnswer =
               Stream.concat(ofEntry.stream(), topics.ofAnswer(entry, field).stream()).toList();
-          Value worded = Chronology.asksWhoSeen(field) ? view.seenSubjects().worded(field, value) : value;
-RecordLine line = RecordLine.of(field, worded, ofAnswer);
+          Value worded =
+              Chronology.asksWhoSeen(field) ? view.seenSubjects().worded(field, value) : value;
+          RecordLine line = RecordLine.of(field, worded, ofAnswer);
           Optional<Value> open = topics.unrestricted(entry, field);
           if (!open.equals(Optional.of(value))) {
             line =

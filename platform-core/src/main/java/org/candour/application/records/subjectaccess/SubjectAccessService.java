@@ -15,8 +15,8 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.engine.matching.WordIndex;
 import org.candour.engine.text.NameComparator;
 
 /**

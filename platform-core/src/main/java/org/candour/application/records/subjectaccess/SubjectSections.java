@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.matching.WordIndex;
 
 /**
  * One of a case's several subjects, whose data must be told apart from the requester's.

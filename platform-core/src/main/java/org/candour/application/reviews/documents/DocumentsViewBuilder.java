@@ -45,10 +45,14 @@ final class DocumentsViewBuilder {
     Set<Long> visible =
         view.history().stream()
             .map(JournalEntry::sequence)
-            .filter(sequence -> !view.redacted().contains(sequence))
+            .filter(view::showsAnswers)
             .collect(Collectors.toSet());
     this.readable =
-        opened.journal().entries().known().stream()
+        Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+            .restricted()
+            .withoutQuotations(opened.journal().entries())
+            .known()
+            .stream()
             .filter(known -> visible.contains(known.sequence()))
             .toList();
     for (FileView file : AttachmentService.files(request, opened.row().id(), view.history())) {

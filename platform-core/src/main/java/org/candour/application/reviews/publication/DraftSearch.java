@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.disclosure.DisclosureCheck;
+import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.RequestContext;
@@ -15,7 +16,6 @@ import org.candour.document.inspect.TextLocation;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
@@ -57,11 +57,17 @@ record DraftSearch(
 
   /** Rolls back if the draft's page or one of its files quotes a restricted answer. */
   void requireNothingRestricted(ReleaseView release) {
-    RestrictedWords restricted = RestrictedContent.in(opened.journal().entries()).words();
+    SearchScope scope =
+        SearchScope.of(
+            Map.of(
+                opened.row(),
+                request.data().cases().identifiersIn(opened.row(), opened.journal().entries())),
+            SearchScope.Others.NONE);
+    DisclosureCheck check = new DisclosureCheck(request);
     for (ReleaseSearch.Source source :
         release.status().draft().map(draft -> sources(release, draft)).orElse(List.of())) {
-      if (restricted.areIn(
-          source.blocks().stream().map(TextBlock::text).collect(Collectors.joining("\n")))) {
+      String text = source.blocks().stream().map(TextBlock::text).collect(Collectors.joining("\n"));
+      if (check.search(text, scope).restricted()) {
         throw RollbackException.refused(
             Reason.integrity(
                     "draft",

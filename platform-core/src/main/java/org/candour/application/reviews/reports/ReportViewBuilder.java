@@ -117,8 +117,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     ReportDrafter drafter = new ReportDrafter(record, template, layout);
     SectionTextDrafter texts =
         new SectionTextDrafter(record, template, layout, ReportLayout.citesSources(status));
-    ReportContent content =
-        new ReportContent(template, status, record.answers(), record.view().assessment().plan());
+    ReportContent content = new ReportContent(template, status, record.answers(), record.plan());
     ReportGaps gaps = new ReportGaps(content, record.family().subjects(), unchecked);
     // ages are fixed at submission, so that a birthday does not outdate the report
     LocalDate agesOn =

@@ -21,6 +21,7 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -77,6 +78,11 @@ public final class ReviewRecord {
 
   ReviewStatus review() {
     return review;
+  }
+
+  /** Returns the recommendations and actions, without any restricted answer that they repeat. */
+  ActionPlan plan() {
+    return ActionPlan.of(journal.known());
   }
 
   ReviewAnswers answers() {

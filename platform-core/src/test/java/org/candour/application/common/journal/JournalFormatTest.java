@@ -127,6 +127,7 @@ import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -421,6 +422,8 @@ class JournalFormatTest {
         new QuestionAnswered("m1", 4, ANSWERS),
         new MeetingPublished("m1", true),
         new BusinessEvent.MeetingSubmitted("m1", new PersonId("sam"), 1, ANSWERS),
+        new ProtectionEvent.ProtectionsRecorded(
+            List.of(), List.of(new ProtectionEvent.CopiedFile(5, 4)), List.of()),
         new DisclosureEvent.MatchesConfirmed(List.of(3L), List.of(7), ANSWERS),
         new ReturnEvent.ReturnClosed("review-1", "returns", "police", ANSWERS),
         new ReturnEvent.ReturnUploaded("review-1", "returns", "police", 4, ANSWERS),

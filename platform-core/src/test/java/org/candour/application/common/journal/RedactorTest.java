@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.junit.jupiter.api.DisplayName;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Redacting a draft")
 class RedactorTest {
   private static Redactor erasing(String... texts) {
-    return new Redactor(Stream.of(texts).<Value>map(Value.Text::new).toList());
+    return new Redactor(
+        Stream.of(texts).<Value>map(Value.Text::new).toList(), UnaryOperator.identity());
   }
 
   @Test

@@ -7,33 +7,57 @@ import static org.candour.application.RestrictableReturn.OPEN;
 import static org.candour.application.RestrictableReturn.SECRET;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.ZipInputStream;
 import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.SearchScenario;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.records.audittrail.CaseExportService;
+import org.candour.application.records.audittrail.TreeHeadSigner;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.publication.ReleasableFiles;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
+import org.candour.proof.ExportVerifier;
+import org.candour.proof.ExternalHeadStore;
+import org.candour.proof.SigningKey;
+import org.candour.proof.TreeHeadDirectory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @OnDatabase
 @DisplayName("An answer that its agency has restricted")
@@ -44,6 +68,7 @@ class RestrictedAnswersTest {
   private RestrictableReturn council;
 
   private void sent(TestStore db) {
+
     at =
         new ReportFixture(
             DecidedCase.on(db),
@@ -115,6 +140,143 @@ class RestrictedAnswersTest {
         .contains("Signed off by", RestrictedWords.MARKER, OPEN)
         .doesNotContain(RESTRICTED);
     assertThat(at.view("manager").outdated()).isTrue();
+  }
+
+  private void eraseAnswer() {
+    String answer =
+        council.seenBy("manager").history().stream()
+            .flatMap(entry -> RetentionStatus.personal(entry).stream())
+            .filter(value -> value.field().equals("intelligence"))
+            .findFirst()
+            .orElseThrow()
+            .value();
+    done(
+        at.casework()
+            .erasure()
+            .erase(
+                at.user("manager"),
+                new ErasureScope.Case(council.reference()),
+                new ErasureCommand.EraseItems(Set.of(answer), "It was asked for."),
+                CommandOptions.now()));
+  }
+
+  @Test
+  void stays_out_of_a_signed_report_and_a_later_note_once_it_is_erased(TestStore db) {
+    sent(db);
+    done(at.save("manager", "analysis", "We heard that she fears the father.", 0));
+    long submission =
+        done(at.execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
+            .submission()
+            .orElseThrow();
+    done(at.execute("director", new ReportCommand.SignOffReport(REVIEW, submission)));
+    council.restrict("intelligence");
+
+    eraseAnswer();
+    done(
+        at.casework()
+            .sharedNotes()
+            .add(
+                at.user("manager"),
+                council.reference(),
+                new NoteCommand.AddCaseNote("Again: she fears the father. Ring her."),
+                CommandOptions.now()));
+
+    assertThat(paper("manager"))
+        .contains("Signed off by", "We heard that " + RestrictedWords.MARKER)
+        .doesNotContain("fears");
+    assertThat(
+            List.copyOf(council.seenBy("manager").withoutRestricted().withoutRestricted().history())
+                .toString())
+        .contains("Again: " + RestrictedWords.MARKER + ". Ring her.")
+        .doesNotContain("fears");
+  }
+
+  @Test
+  void is_labelled_in_minutes_and_erased_from_their_notes_with_the_answer(TestStore db) {
+    sent(db);
+    done(
+        at.casework()
+            .cases()
+            .execute(
+                at.user("manager"),
+                council.reference(),
+                new CorrectionCommand.Correct(
+                    decision(), "reasons", new Value.Text("She fears the father.")),
+                CommandOptions.now()));
+    done(
+        at.casework()
+            .minutes()
+            .execute(
+                at.user("manager"),
+                "panel",
+                at.decided().meeting(),
+                new MinutesCommand.WriteMinutes(
+                    minuted().id(), "Noted: a neighbour is our source.", minuted().versionTag()),
+                CommandOptions.now()));
+
+    council.restrict("intelligence");
+    assertThat(minuted().text()).contains("our source" + RestrictedContent.LABEL);
+
+    eraseAnswer();
+    assertThat(minuted().passages().toString()).contains("the father" + RestrictedContent.LABEL);
+    assertThat(minuted().text()).isEqualTo("Noted: " + Value.Erased.MARKER + ".");
+  }
+
+  @Test
+  void is_left_out_of_the_proof_of_a_decision_that_quotes_it(TestStore db, @TempDir Path folder)
+      throws IOException {
+    sent(db);
+    long returned = council.seenBy("manager").history().size();
+    done(
+        at.casework()
+            .cases()
+            .execute(
+                at.user("manager"),
+                council.reference(),
+                new CorrectionCommand.Correct(
+                    returned, "intelligence", new Value.Text("It was serious.")),
+                CommandOptions.now()));
+    council.restrict("intelligence");
+    InstantSource clock = at.decided().at()::now;
+    CaseExportService exports =
+        new CaseExportService(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(at.framework())),
+            clock,
+            new TreeHeadSigner(
+                db.store(), SigningKey.generate(), new TreeHeadDirectory(folder), clock));
+
+    byte[] proof =
+        exports
+            .ofDecision(at.user("manager"), council.reference(), decision())
+            .orElseThrow()
+            .content()
+            .array();
+
+    assertThat(ExportVerifier.of(proof, ExternalHeadStore.none()).faults()).isEmpty();
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(proof))) {
+      while (zip.getNextEntry() != null) {
+        assertThat(new String(zip.readAllBytes(), StandardCharsets.UTF_8))
+            .doesNotContain("It was serious");
+      }
+    }
+  }
+
+  private long decision() {
+    return council.seenBy("manager").history().stream()
+        .filter(entry -> entry.event() instanceof DecisionEvent.DecisionMade)
+        .findFirst()
+        .orElseThrow()
+        .sequence();
+  }
+
+  private MinutesPart minuted() {
+    return at.casework()
+        .minutes()
+        .view(at.user("manager"), "panel", at.decided().meeting(), Optional.empty())
+        .orElseThrow()
+        .part(council.seenBy("manager").meetings().get(0).item())
+        .orElseThrow();
   }
 
   @Test

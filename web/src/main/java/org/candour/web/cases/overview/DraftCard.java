@@ -27,7 +27,7 @@ public record DraftCard(String title, String href, String summary, String unansw
         new ReviewDocuments(
             review,
             Journal.of(view.history()).known().stream()
-                .filter(known -> !view.redacted().contains(known.sequence()))
+                .filter(known -> view.showsAnswers(known.sequence()))
                 .toList());
     return ReviewDocument.of(review.type()).stream()
         .filter(

@@ -73,7 +73,8 @@ class ChronologySectionTest {
   private static SubjectView subject(String name, String incident, Map<String, Value> details) {
     return new SubjectView(
         new FamilyMember(name, details).with(Map.of("name", new Value.Text(name))),
-        new Facts(Map.of("incident-on", day(incident))));
+        new Facts(Map.of("incident-on", day(incident))),
+        name);
   }
 
   private static ChronologyEvent sighting(String day, String... who) {

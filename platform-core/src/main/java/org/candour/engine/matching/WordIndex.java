@@ -1,4 +1,4 @@
-package org.candour.application.common.identifiers;
+package org.candour.engine.matching;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.SearchNormaliser;
 
 /**
@@ -36,6 +37,8 @@ public final class WordIndex {
   /** By a word and the next word's first letter, so that "Ali Khan" is not tried at every "a". */
   private final Map<String, List<Integer>> continuations = new HashMap<>();
 
+  private int longestWord;
+
   public WordIndex(String text) {
     int position = 0;
     boolean attached = false;
@@ -46,6 +49,7 @@ public final class WordIndex {
         String plain = normalise(text.substring(position, end));
         occurrences.computeIfAbsent(plain, word -> new ArrayList<>()).add(words.size());
         words.add(new Word(plain, position, end, attached));
+        longestWord = Math.max(longestWord, plain.length());
         position = end;
         attached = true;
       } else {
@@ -109,6 +113,14 @@ public final class WordIndex {
         : SearchNormaliser.of(word).replace(" ", "");
   }
 
+  /** Returns the normalised words, joined by a space wherever the text separates them. */
+  public String normalised() {
+    return words.stream()
+        .map(word -> (word.attached() ? "" : " ") + word.plain())
+        .collect(Collectors.joining())
+        .strip();
+  }
+
   /** Where one normalised word occurs. */
   public List<Span> findWord(String word) {
     return find(word, word.length() >= SHORTEST_SPLIT_NAME);
@@ -122,7 +134,7 @@ public final class WordIndex {
   private List<Span> find(String key, boolean acrossSpaces) {
     List<Span> spans = new ArrayList<>();
     String plural = key + "s";
-    for (int length = 1; length <= plural.length(); length++) {
+    for (int length = 1; length <= Math.min(plural.length(), longestWord); length++) {
       List<Integer> candidates =
           length < key.length()
               ? continuations.getOrDefault(key.substring(0, length + 1), List.of())

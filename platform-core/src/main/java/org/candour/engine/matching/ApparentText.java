@@ -1,4 +1,4 @@
-package org.candour.application.common.identifiers;
+package org.candour.engine.matching;
 
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * A text as it looks: without invisible characters, with one space for any gap, and with plain
  * letters and digits in place of those that only resemble them.
  */
-final class ApparentText {
+public final class ApparentText {
   /** Cyrillic and Greek letters, and the Latin ones that they look like. */
   private static final String LOOKALIKES = "АВЕКМНОРСТХаеорсухіјѕΑΒΕΖΗΙΚΜΝΟΡΤΥΧο";
 
@@ -23,7 +23,7 @@ final class ApparentText {
   private final StringBuilder text = new StringBuilder();
   private final List<Integer> origins = new ArrayList<>();
 
-  ApparentText(String stored) {
+  public ApparentText(String stored) {
     BitSet insideWord = new BitSet();
     SPACED_OUT.matcher(stored).results().forEach(word -> insideWord.set(word.start(), word.end()));
     for (int at = 0; at < stored.length(); at = stored.offsetByCodePoints(at, 1)) {
@@ -64,12 +64,12 @@ final class ApparentText {
         && Character.UnicodeScript.of(text.charAt(at)) == Character.UnicodeScript.LATIN;
   }
 
-  String text() {
+  public String text() {
     return text.toString();
   }
 
   /** Returns where a position in this text is in the stored one. */
-  int origin(int position) {
+  public int origin(int position) {
     return origins.get(position);
   }
 }

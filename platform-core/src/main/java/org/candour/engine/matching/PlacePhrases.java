@@ -1,4 +1,4 @@
-package org.candour.application.common.identifiers;
+package org.candour.engine.matching;
 
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.SearchNormaliser;
 
 /** The phrases by which an address or a school could be recognised. A town alone is not one. */
-final class PlacePhrases {
+public final class PlacePhrases {
   private static final Pattern POSTCODE =
       Pattern.compile("\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b", Pattern.CASE_INSENSITIVE);
 
@@ -37,7 +37,7 @@ final class PlacePhrases {
 
   private PlacePhrases() {}
 
-  static Set<List<String>> ofAddress(String address) {
+  public static Set<List<String>> ofAddress(String address) {
     Set<List<String>> phrases = new LinkedHashSet<>();
     POSTCODE.matcher(address).results().forEach(code -> phrases.add(words(code.group())));
     String[] lines = POSTCODE.matcher(address).replaceAll("").split("[,\\n]", -1);
@@ -62,7 +62,7 @@ final class PlacePhrases {
   }
 
   /** Returns the postcode, and the street after each number in the address. */
-  static Set<List<String>> ofOneHouse(String address) {
+  public static Set<List<String>> ofOneHouse(String address) {
     Set<List<String>> phrases = new LinkedHashSet<>();
     POSTCODE.matcher(address).results().forEach(code -> phrases.add(words(code.group())));
     for (String number : words(POSTCODE.matcher(address).replaceAll(""))) {
@@ -73,6 +73,26 @@ final class PlacePhrases {
       }
     }
     return phrases;
+  }
+
+  /**
+   * Whether two addresses may be one place: one begins the other, or they share a postcode or a
+   * numbered street.
+   */
+  public static boolean mayBeSame(String address, String other) {
+    String first = SearchNormaliser.of(address);
+    String second = SearchNormaliser.of(other);
+    return !first.isEmpty()
+        && !second.isEmpty()
+        && (first.startsWith(second)
+            || second.startsWith(first)
+            || namesHouse(address, other)
+            || namesHouse(other, address));
+  }
+
+  private static boolean namesHouse(String text, String address) {
+    WordIndex index = new WordIndex(text);
+    return ofOneHouse(address).stream().anyMatch(phrase -> !index.findPhrase(phrase).isEmpty());
   }
 
   private static boolean isIn(List<String> phrase, String line) {
@@ -94,7 +114,7 @@ final class PlacePhrases {
   }
 
   /** Returns the whole name and its distinctive start, such as "Millbrook". */
-  static Set<List<String>> ofSchool(String school) {
+  public static Set<List<String>> ofSchool(String school) {
     List<String> all = words(school);
     if (SCHOOL_WORDS.containsAll(all)) {
       return Set.of();

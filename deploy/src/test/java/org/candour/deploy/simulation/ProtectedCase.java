@@ -1,0 +1,272 @@
+package org.candour.deploy.simulation;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.NoteCommand;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.StoredData;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * A case with a restricted police answer and file, copies of both, and a mother at a refuge. Every
+ * typed value has a unique word.
+ */
+final class ProtectedCase {
+  static final String QUESTION = "what-is-known";
+  static final String MOTHER = Family.relativeId(2);
+  private static final String REVIEW = "review-1";
+  private static final String STEP = "agency-information";
+  private static final String POLICE = "tvp";
+  private static final String ASKED = "mkcc";
+
+  final String reference;
+  final String informant;
+  final String refuge;
+  final String sister;
+  final PersonId askedAgency;
+  final PersonId guest;
+  final long file;
+  private final World world;
+  private final UniqueWords words;
+  private final TenantUser manager;
+  private final TenantUser police;
+  private final String answer;
+
+  ProtectedCase(World world, UniqueWords words) {
+    this.world = world;
+    this.words = words;
+    manager = world.cast().manager();
+    police = world.cast().user(world.cast().contacts(POLICE).get(0));
+    askedAgency = world.cast().contacts(ASKED).get(0);
+    guest = world.cast().addContact(ASKED);
+    informant = words.next();
+    refuge = words.next();
+    sister = words.next();
+    String child = words.next();
+    answer = "The uncle's friend " + informant + " saw " + sister + " with " + child + ".";
+    reference = refer(child);
+    addFamily();
+    requestReturns();
+    file =
+        attach(
+            police,
+            new AttachmentTarget.InCase(
+                reference, Optional.of(new ReviewStepKey(REVIEW, STEP)), Optional.of(POLICE)));
+    attach(manager, new AttachmentTarget.InCase(reference));
+    sendReturn();
+    admitGuest();
+    ReportCommand quote =
+        new ReportCommand.SaveReportSection(
+            REVIEW, "analysis", Optional.of(sister + " was at home. “" + answer + "”"), 0);
+    Attempts.submit(
+        options -> world.casework().reports().execute(manager, reference, quote, options));
+  }
+
+  private String refer(String child) {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "child-rapid-review",
+            POLICE,
+            Map.of("subject", new Value.Choice("child"), "subject-name", name(child)),
+            Map.of("reason", new Value.Text(words.next())));
+    return Attempts.submit(options -> world.casework().cases().refer(manager, referral, options))
+        .reference();
+  }
+
+  private Value name(String first) {
+    return new Value.Text(first + " " + words.next());
+  }
+
+  private void addFamily() {
+    addRelative(sister, "sister", "3 " + refuge + " Lane", Map.of());
+    execute(
+        new FamilyCommand.RecordSubject(
+            Family.relativeId(1), Map.of("subject", new Value.Choice("child"))));
+    Value yes = new Value.YesNo(true);
+    addRelative(
+        words.next(),
+        "mother",
+        "3 " + refuge + " Lane",
+        Map.of(FamilyFields.DO_NOT_CONTACT, yes, FamilyFields.HOUSEHOLD, yes));
+    addRelative(words.next(), "brother", words.next(), Map.of(FamilyFields.HOUSEHOLD, yes));
+    execute(
+        new FamilyCommand.RecordSubject(
+            Family.relativeId(3), Map.of("subject", new Value.Choice("child"))));
+  }
+
+  void addRelative(String first, String relationship, String address, Map<String, Value> more) {
+    Map<String, Value> details = new HashMap<>(more);
+    details.put(FamilyFields.NAME, name(first));
+    details.put(FamilyFields.RELATIONSHIP, new Value.Choice(relationship));
+    details.put(FamilyFields.ADDRESS, new Value.Text(address));
+    execute(new FamilyCommand.AddRelative(details));
+  }
+
+  private void requestReturns() {
+    execute(
+        new ProgressCommand.DoStep(
+            REVIEW,
+            "threshold-agreement",
+            Optional.empty(),
+            Optional.of("strategy-meeting"),
+            Map.of()));
+    ReturnRequestCommand request =
+        new ReturnRequestCommand.RequestReturns(
+            REVIEW,
+            STEP,
+            Set.of(POLICE, ASKED),
+            List.of(),
+            Map.of(POLICE, police.person(), ASKED, askedAgency),
+            Map.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of(),
+            Map.of(),
+            false);
+    Attempts.submit(
+        options -> world.casework().returnRequests().execute(manager, reference, request, options));
+    world.openCase(police, reference);
+    world.openCase(world.cast().user(askedAgency), reference);
+  }
+
+  private void sendReturn() {
+    ReturnCommand send =
+        new ReturnCommand.SendReturn(
+            REVIEW,
+            STEP,
+            POLICE,
+            Optional.of("return"),
+            Map.of(QUESTION, new Value.Text("Officers met " + words.next() + ". " + answer)),
+            Map.of());
+    Attempts.submit(
+        options -> world.casework().returns().execute(police, reference, send, options));
+  }
+
+  private long attach(TenantUser user, AttachmentTarget target) {
+    IncomingFile upload =
+        new IncomingFile(
+            informant + ".txt", new ByteArrayInputStream(answer.getBytes(StandardCharsets.UTF_8)));
+    try {
+      world.services().attachments().attach(user, target, upload, CommandOptions.now());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return world.openCase(user, reference).history().stream()
+        .filter(
+            entry ->
+                entry.event().attachedFile().isPresent()
+                    && entry.metadata().by().person().equals(user.person()))
+        .findFirst()
+        .orElseThrow()
+        .sequence();
+  }
+
+  private void admitGuest() {
+    TenantUser user = world.cast().user(guest);
+    Attempts.submit(
+        options -> world.casework().access().requestAccess(user, reference, "An audit.", options));
+    execute(new AccessCommand.GiveAccess(guest, world.clock().today().plusDays(30)));
+    world.openCase(user, reference);
+  }
+
+  void restrict() {
+    ReturnChangeCommand restrict =
+        new ReturnChangeCommand.RestrictReturn(
+            REVIEW, STEP, POLICE, Set.of(QUESTION), Set.of(file));
+    Attempts.submit(
+        options -> world.casework().returnChanges().execute(police, reference, restrict, options));
+  }
+
+  /** Returns the restricted sentence as a word processor would type it. */
+  String quotation() {
+    return answer.replace("'", "’");
+  }
+
+  void quoteInNote() {
+    NoteCommand.AddCaseNote note =
+        new NoteCommand.AddCaseNote(words.next() + " rang. " + quotation());
+    Attempts.submit(
+        options -> world.casework().sharedNotes().add(manager, reference, note, options));
+  }
+
+  void execute(CaseCommand command) {
+    Attempts.submit(
+        options -> world.casework().cases().execute(manager, reference, command, options));
+  }
+
+  void execute(AccessCommand command) {
+    Attempts.submit(
+        options -> world.casework().access().execute(manager, reference, command, options));
+  }
+
+  List<StoredData.Item> items() {
+    return world
+        .casework()
+        .erasure()
+        .list(manager, new ErasureScope.Case(reference))
+        .orElseThrow()
+        .items();
+  }
+
+  void erase(String item) {
+    ErasureCommand.EraseItems erase =
+        new ErasureCommand.EraseItems(Set.of(item), "It was asked for.");
+    Attempts.submit(
+        options ->
+            world
+                .casework()
+                .erasure()
+                .erase(manager, new ErasureScope.Case(reference), erase, options));
+  }
+
+  /** Erases the first stored answer to a question among some entries. */
+  void erase(Predicate<JournalEvent> among, String field) {
+    erase(
+        world.openCase(manager, reference).history().stream()
+            .filter(entry -> among.test(entry.event()))
+            .flatMap(entry -> RetentionStatus.personal(entry).stream())
+            .filter(value -> value.field().equals(field))
+            .findFirst()
+            .orElseThrow()
+            .value());
+  }
+
+  List<PersonId> readers() {
+    return List.of(manager.person(), guest, askedAgency);
+  }
+
+  long records() {
+    return world.openCase(manager, reference).history().stream()
+        .filter(entry -> entry.event() instanceof ProtectionEvent)
+        .count();
+  }
+}

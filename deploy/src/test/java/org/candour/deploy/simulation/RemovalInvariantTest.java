@@ -1,0 +1,188 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.records.erasure.StoredData;
+import org.candour.deploy.PreviousRelease;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Takes something away from a {@link ProtectedCase}, and compares each reader's every view and
+ * document.
+ */
+@Tag("simulation")
+@Tag("sampled")
+@Tag("database")
+@DisplayName("No reader sees a new word")
+class RemovalInvariantTest {
+  private static final UniqueWords WORDS = new UniqueWords();
+  private static InstallationFixture installation;
+  private static World world;
+  private static Observations observations;
+
+  private final List<String> revealed = new ArrayList<>();
+  private ProtectedCase played;
+  private Set<String> seen;
+
+  @BeforeAll
+  static void open() throws Exception {
+    installation = InstallationFixture.create();
+    world = World.open(installation, new Policy("mk-together", false), 1);
+    observations = new Observations(world, installation);
+  }
+
+  @AfterAll
+  static void close() throws Exception {
+    installation.close();
+  }
+
+  @Test
+  void after_the_source_of_each_protection_is_erased() {
+    begin();
+    Predicate<JournalEvent> mother =
+        event ->
+            event instanceof FamilyEvent family && family.member().equals(ProtectedCase.MOTHER);
+
+    compare("address", () -> played.erase(mother, FamilyFields.ADDRESS));
+    compare("household", () -> played.erase(mother, FamilyFields.HOUSEHOLD));
+    world
+        .casework()
+        .notes()
+        .save(
+            world.cast().manager(),
+            played.reference,
+            "draft",
+            "Ring " + played.sister,
+            Optional.empty(),
+            false);
+    compare("sister", () -> played.erase("subject.relative-1"));
+    assertThat(world.casework().notes().list(world.cast().manager(), played.reference).toString())
+        .contains("Ring " + Value.Erased.MARKER);
+    compare("answer", () -> played.erase(event -> true, ProtectedCase.QUESTION));
+    compare("first subject", () -> played.erase("subject." + Family.SUBJECT));
+    compare(
+        "file",
+        () ->
+            played.erase(
+                played.items().stream()
+                    .filter(item -> item.sequence().equals(Optional.of(played.file)))
+                    .findFirst()
+                    .orElseThrow()
+                    .id()));
+    compare(
+        "conflict",
+        () -> played.execute(new AccessCommand.DeclareConflict(played.guest, "A relative.")));
+
+    assertThat(revealed).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void after_any_one_item_is_erased() {
+    begin();
+    int count = TestScope.WHOLE ? played.items().size() : 1;
+    for (int index = 0; index < count; index++) {
+      if (index > 0) {
+        begin();
+      }
+      StoredData.Item item = played.items().get(index);
+      compare(item.label(), () -> played.erase(item.id()));
+    }
+
+    assertThat(revealed).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void after_an_erasure_from_a_case_that_was_written_beside_the_previous_release() {
+    PreviousRelease previous = new PreviousRelease(installation.store());
+    PartnershipId partnership = world.framework().partnership();
+    ProtectedCase untouched;
+    try {
+      previous.wasProbed(Duration.ZERO);
+      untouched = new ProtectedCase(world, WORDS);
+      previous.wasProbed(Duration.ZERO);
+      begin();
+      previous.wasProbed(Duration.ZERO);
+      assertThat(world.casework().partnerships().backfillProtections(partnership)).isFalse();
+      assertThatThrownBy(() -> played.erase(event -> true, ProtectedCase.QUESTION))
+          .hasMessageContaining("being upgraded");
+    } finally {
+      previous.wasProbed(Duration.ofMinutes(2));
+    }
+
+    compare("answer", () -> played.erase(event -> true, ProtectedCase.QUESTION));
+    assertThat(revealed).isEmpty();
+
+    assertThat(untouched.records()).isZero();
+    world.casework().partnerships().backfillProtections(partnership);
+    world.casework().partnerships().backfillProtections(partnership);
+    assertThat(untouched.records()).isOne();
+  }
+
+  private void begin() {
+    played = new ProtectedCase(world, WORDS);
+    seen = read();
+    assertThat(seen)
+        .contains(
+            played.guest + " history " + played.informant,
+            played.askedAgency + " family " + played.sister);
+    compare("restriction", played::restrict);
+    played.quoteInNote();
+    played.addRelative(WORDS.next(), "sister", "Flat B, 3 " + played.refuge + " Ln.", Map.of());
+    seen = read();
+    seen.stream().filter(this::isSecret).forEach(word -> revealed.add("never hidden: " + word));
+  }
+
+  private boolean isSecret(String word) {
+    return word.matches(
+            "(" + played.guest + "|manager export|manager report) .*" + played.informant)
+        || word.matches(played.askedAgency + " .*" + played.refuge);
+  }
+
+  private void compare(String change, Runnable removal) {
+    Set<String> before = seen;
+    removal.run();
+    seen = read();
+    seen.stream()
+        .filter(word -> !before.contains(word))
+        .forEach(word -> revealed.add(change + ": " + word));
+  }
+
+  /** Returns each word with who read it, and where. */
+  private Set<String> read() {
+    Set<String> words = new TreeSet<>();
+    for (PersonId reader : played.readers()) {
+      observations
+          .of(reader, played.reference)
+          .forEach(
+              (place, text) ->
+                  UniqueWords.in(text)
+                      .forEach(word -> words.add(reader + " " + place + " " + word)));
+    }
+    return words;
+  }
+}

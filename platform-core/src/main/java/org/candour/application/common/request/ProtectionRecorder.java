@@ -1,0 +1,94 @@
+package org.candour.application.common.request;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.store.Store;
+import org.candour.domain.body.Actor;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProtectionEvent.CopiedFile;
+import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
+import org.candour.domain.journal.ProtectionEvent.QuotedWords;
+import org.candour.domain.journal.ProtectionEvent.Whereabouts;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.access.WarnedAddresses;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.validation.Journal;
+
+/** Records what a case's restrictions and safety warnings cover, as entries are appended to it. */
+public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
+
+  /**
+   * Returns the entries to append: those given and, if anything is newly protected, its record.
+   *
+   * <p>An earlier release cannot read the record, so it waits while one is serving. An erasure
+   * cannot go ahead without it, and is refused instead.
+   *
+   * @param journal the entries so far, which must still hold any values that are being erased
+   */
+  public List<JournalEntry> follow(List<JournalEntry> journal, List<JournalEntry> added) {
+    Journal after = Journal.of(journal).plus(added);
+    boolean erases = added.stream().anyMatch(entry -> entry.event() instanceof ErasureEvent);
+    return unrecorded(Journal.of(journal), after)
+        .filter(event -> erases || !RollingUpgrade.isUnderWay(tx))
+        .map(event -> entryAfter(after.get(after.size() - 1), event))
+        .map(entry -> Stream.concat(added.stream(), Stream.of(entry)).toList())
+        .orElse(added);
+  }
+
+  /** Returns the record that a case lacks, because an earlier release wrote it. */
+  public Optional<JournalEvent> unrecorded(Journal journal) {
+    return unrecorded(journal, journal);
+  }
+
+  private Optional<JournalEvent> unrecorded(Journal before, Journal after) {
+    if (after.isEmpty()
+        || after.get(0).subject().kind() != JournalSubject.Kind.CASE
+        || after.active(RetentionEvent.RetentionEnded.class).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    Set<QuotedWords> quotations = new LinkedHashSet<>();
+    Set<CopiedFile> files = new LinkedHashSet<>();
+    Set<Whereabouts> addresses = new LinkedHashSet<>();
+    // The new entries may change the source of a protection that was never recorded.
+    for (Journal journal : List.of(before, after)) {
+      RestrictedContent restricted = RestrictedContent.in(journal);
+      quotations.addAll(restricted.quotations());
+      files.addAll(restricted.copiedFiles());
+      addresses.addAll(new WarnedAddresses(journal, data.history().meanings()).all());
+    }
+    for (ProtectionsRecorded recorded : after.active(ProtectionsRecorded.class).toList()) {
+      recorded.quotations().forEach(quotations::remove);
+      recorded.files().forEach(files::remove);
+      recorded.addresses().forEach(addresses::remove);
+    }
+    return quotations.isEmpty() && files.isEmpty() && addresses.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ProtectionsRecorded(
+                List.copyOf(quotations), List.copyOf(files), List.copyOf(addresses)));
+  }
+
+  private static JournalEntry entryAfter(JournalEntry last, JournalEvent event) {
+    EntryMetadata cause = last.metadata();
+    EntryMetadata metadata =
+        new EntryMetadata(
+            new AtInstant(cause.recorded()),
+            cause.recorded(),
+            Actor.SERVICE,
+            EntryBasis.ACT,
+            cause.framework(),
+            cause.calendar());
+    return new JournalEntry(last.subject(), last.sequence() + 1, metadata, event, Verdict.plain());
+  }
+}

@@ -1,0 +1,64 @@
+package org.candour.application.people.partnerships;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.request.Clocks;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ProtectionRecorder;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.ServiceEntries;
+import org.candour.application.common.request.StoredCase;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Records the protections of cases that an earlier release wrote, in batches of one transaction
+ * each.
+ */
+record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
+  private static final int BATCH_SIZE = 50;
+
+  /** Returns false if it must wait for the nodes of that release to stop. */
+  boolean run(PartnershipId partnership) {
+    if (store.inTransactionWithRetry(RollingUpgrade::isUnderWay)) {
+      return false;
+    }
+    List<CaseRow> rows =
+        store.inTransactionWithRetry(
+            tx -> tx.repository(DisclosureRepository.class).everyRecord(partnership));
+    for (int first = 0; first < rows.size(); first += BATCH_SIZE) {
+      List<CaseRow> batch = rows.subList(first, Math.min(rows.size(), first + BATCH_SIZE));
+      store.inTransactionWithRetry(tx -> protect(partnership, batch, tx));
+    }
+    return true;
+  }
+
+  private List<CaseRow> protect(PartnershipId partnership, List<CaseRow> rows, Store.Tx tx) {
+    Instant now = Clocks.now(clock, partnership, tx);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
+    if (data.closed()) {
+      return rows;
+    } // it is read-only, and an erasure records them first
+    ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
+    List<StoredCase> cases = data.cases().inBatches(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      CaseRow row = rows.get(i);
+      Optional<JournalEvent> missing =
+          new ProtectionRecorder(tx, data).unrecorded(cases.get(i).caseFile().journal());
+      // A command that has just changed the case has also recorded its protections.
+      if (missing.isPresent() && tx.cases().lock(partnership, row)) {
+        JournalSubject subject = JournalSubject.ofCase(row.id());
+        entries.append(subject, row.id(), data.journal(subject, row.id()), List.of(missing.get()));
+        entries.refresh(List.of(row));
+      }
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,187 @@
+package org.candour.engine.access;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Meanings;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent.AnswerKey;
+import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
+import org.candour.domain.journal.ProtectionEvent.Whereabouts;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * The answers that say where a person with a safety warning lives: their own address, their
+ * household's, and any that may be the same place. Once recorded, an answer stays protected until
+ * the warning is lifted.
+ */
+public final class WarnedAddresses {
+  private static final Set<String> WARNINGS =
+      Set.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING);
+  private static final Set<String> ADDRESSES =
+      Set.of(FamilyFields.ADDRESS, ContactFields.POSTAL_ADDRESS);
+  private static final Value YES = new Value.YesNo(true);
+
+  /** One answer about a person, as corrected. */
+  private record Detail(String member, AnswerKey answer, Value value) {}
+
+  private final List<Detail> addresses = new ArrayList<>();
+  private final List<Detail> households = new ArrayList<>();
+  private final Set<String> warned = new TreeSet<>();
+  private final Set<Whereabouts> covered = new LinkedHashSet<>();
+
+  public WarnedAddresses(Journal journal, Meanings meanings) {
+    List<Detail> warnings = new ArrayList<>();
+    for (Detail detail : journal.active().flatMap(WarnedAddresses::details).toList()) {
+      String field = detail.answer().field();
+      JournalEvent event = journal.find(detail.answer().place()).orElseThrow().event();
+      boolean fact =
+          event instanceof ReviewEvent.FactsRecorded
+              || event instanceof FamilyEvent.SubjectRecorded;
+      if (fact ? meanings.of(field).locatesSubject() : ADDRESSES.contains(field)) {
+        addresses.add(detail);
+      } else if (!fact && field.equals(FamilyFields.HOUSEHOLD)) {
+        households.add(detail);
+      } else if (!fact && WARNINGS.contains(field)) {
+        warnings.add(detail);
+      }
+    }
+    latest(warnings, Long.MAX_VALUE)
+        .filter(warning -> warns(warning.value()))
+        .forEach(warning -> warned.add(warning.member()));
+    journal
+        .active(ProtectionsRecorded.class)
+        .flatMap(recorded -> recorded.addresses().stream())
+        .filter(recorded -> warned.contains(recorded.member()))
+        .forEach(covered::add);
+    for (String member : warned) {
+      addressesOf(member, Long.MAX_VALUE).forEach(address -> cover(address, member));
+      coverHousehold(member);
+      coverSamePlaces(member);
+    }
+  }
+
+  /** Returns every protected answer, whether or not it is recorded yet. */
+  public List<Whereabouts> all() {
+    return List.copyOf(covered);
+  }
+
+  /** Whether a person's address is protected, either now or as it stood at an entry. */
+  public boolean hides(String member, long asAt) {
+    return warned.contains(member)
+        || Stream.concat(addressesOf(member, asAt), addressesOf(member, Long.MAX_VALUE))
+            .anyMatch(address -> warned.stream().anyMatch(person -> isCovered(address, person)));
+  }
+
+  private void coverHousehold(String member) {
+    // The answer is recorded too, so that it still counts once it is erased.
+    Optional<Detail> atHome =
+        latest(households, Long.MAX_VALUE)
+            .filter(
+                answer ->
+                    answer.member().equals(member)
+                        && (answer.value().equals(YES) || isCovered(answer, member)))
+            .findFirst();
+    atHome.ifPresent(answer -> cover(answer, member));
+    if (atHome.isPresent() || member.equals(Family.SUBJECT)) {
+      addresses.stream().filter(this::isOfHousehold).forEach(address -> cover(address, member));
+    }
+  }
+
+  private boolean isOfHousehold(Detail address) {
+    return address.member().equals(Family.SUBJECT)
+        || Stream.concat(
+                latest(households, address.answer().place()), latest(households, Long.MAX_VALUE))
+            .anyMatch(
+                answer -> answer.member().equals(address.member()) && answer.value().equals(YES));
+  }
+
+  private void coverSamePlaces(String member) {
+    List<Detail> places =
+        new ArrayList<>(addresses.stream().filter(address -> isCovered(address, member)).toList());
+    for (int next = 0; next < places.size(); next++) {
+      for (Detail other : addresses) {
+        if (!isCovered(other, member)
+            && PlacePhrases.mayBeSame(text(places.get(next)), text(other))) {
+          cover(other, member);
+          places.add(other);
+        }
+      }
+    }
+  }
+
+  private static String text(Detail address) {
+    return address.value() instanceof Value.Text typed ? typed.text() : "";
+  }
+
+  private void cover(Detail detail, String member) {
+    if (!(detail.value() instanceof Value.Erased)) {
+      covered.add(new Whereabouts(detail.answer(), member));
+    }
+  }
+
+  private boolean isCovered(Detail detail, String member) {
+    return covered.contains(new Whereabouts(detail.answer(), member));
+  }
+
+  private Stream<Detail> addressesOf(String member, long asAt) {
+    return latest(addresses, asAt).filter(address -> address.member().equals(member));
+  }
+
+  private static Stream<Detail> latest(List<Detail> details, long asAt) {
+    Map<List<String>, Detail> latest = new LinkedHashMap<>();
+    details.stream()
+        .filter(detail -> detail.answer().place() <= asAt)
+        .forEach(detail -> latest.put(List.of(detail.member(), detail.answer().field()), detail));
+    return latest.values().stream();
+  }
+
+  private static Stream<Detail> details(KnownEntry known) {
+    return memberOf(known.event()).stream()
+        .flatMap(
+            member ->
+                new TreeMap<>(known.event().answers())
+                    .entrySet().stream()
+                        .map(
+                            answer ->
+                                new Detail(
+                                    member,
+                                    new AnswerKey(known.sequence(), answer.getKey()),
+                                    answer.getValue().open())));
+  }
+
+  private static Optional<String> memberOf(JournalEvent event) {
+    if (event instanceof ContactEvent.ContactDetailsRecorded recorded) {
+      return Optional.of(recorded.member());
+    }
+    if (event instanceof FamilyEvent change) {
+      return Optional.of(change.member());
+    }
+    return event instanceof ReviewEvent.FactsRecorded
+        ? Optional.of(Family.SUBJECT)
+        : Optional.empty();
+  }
+
+  /** An erased warning still counts, so that erasing it reveals nothing. */
+  private static boolean warns(Value value) {
+    return value instanceof Value.Erased
+        || value.equals(YES)
+        || (value instanceof Value.Text text && !text.text().isBlank());
+  }
+}

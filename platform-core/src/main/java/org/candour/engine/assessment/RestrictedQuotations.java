@@ -1,0 +1,225 @@
+package org.candour.engine.assessment;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProtectionEvent.AnswerKey;
+import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
+import org.candour.domain.journal.ProtectionEvent.QuotedWords;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.matching.ApparentText;
+import org.candour.engine.matching.WordIndex;
+import org.candour.engine.matching.WordIndex.Span;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Where a case repeats its restricted answers: the quotations that it records, and any that are yet
+ * to be recorded. A recorded quotation stands in for an erased answer, so later copies are still
+ * found.
+ */
+final class RestrictedQuotations {
+  /** Restricted sentences, with the answer that holds them and the one that they came from. */
+  private record Held(AnswerKey holder, AnswerKey source, RestrictedWords words) {}
+
+  private final Journal journal;
+  private final Predicate<AnswerKey> restricted;
+  private final List<AnswerText> texts;
+  private final long firstRestricted;
+  private final Set<QuotedWords> quotations = new LinkedHashSet<>();
+  private final List<Held> held = new ArrayList<>();
+
+  RestrictedQuotations(Journal journal, Predicate<AnswerKey> restricted) {
+    this.journal = journal;
+    this.restricted = restricted;
+    texts =
+        journal.stream()
+            .filter(entry -> entry.event().attachedFile().isEmpty())
+            .flatMap(entry -> AnswerText.in(entry).stream())
+            .toList();
+    firstRestricted =
+        journal.stream()
+            .filter(
+                entry ->
+                    entry.event().answers().keySet().stream()
+                        .anyMatch(field -> restricted.test(new AnswerKey(entry.sequence(), field))))
+            .mapToLong(JournalEntry::sequence)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    journal
+        .active(ProtectionsRecorded.class)
+        .flatMap(recorded -> recorded.quotations().stream())
+        .filter(quoted -> restricted.test(quoted.source()))
+        .forEach(quotations::add);
+    texts.forEach(this::followErasure);
+    collectSentences();
+    findQuotations();
+  }
+
+  private void followErasure(AnswerText text) {
+    for (QuotedWords quoted : List.copyOf(quotations)) {
+      if (isLeftByErasure(text.answer())
+          && original(quoted.answer()).equals(original(text.answer()))) {
+        texts.stream()
+            .filter(
+                earlier ->
+                    earlier.answer().place() < text.answer().place()
+                        && earlier.cell().equals(text.cell()))
+            .filter(earlier -> original(earlier.answer()).equals(original(text.answer())))
+            .reduce((earlier, later) -> later)
+            .filter(earlier -> earlier.holds(quoted) && isBeingErased(earlier.answer()))
+            .flatMap(earlier -> text.remainderOf(quoted, earlier))
+            .ifPresent(quotations::add);
+      }
+    }
+  }
+
+  private boolean isBeingErased(AnswerKey answer) {
+    return journal
+        .active(ErasureEvent.ValuesErased.class)
+        .flatMap(erasure -> erasure.erased().stream())
+        .anyMatch(value -> answer.equals(new AnswerKey(value.place(), value.field())));
+  }
+
+  private void collectSentences() {
+    List<WordIndex> open =
+        texts.stream()
+            .filter(text -> !restricted.test(text.answer()) && isOwnAccount(text.answer()))
+            .map(text -> new WordIndex(text.text()))
+            .toList();
+    for (AnswerText text : texts) {
+      if (restricted.test(text.answer())) {
+        held.add(
+            new Held(
+                text.answer(), original(text.answer()), RestrictedWords.of(text.text(), open)));
+      }
+      for (QuotedWords quoted : quotationsIn(text)) {
+        Span span = text.spanOf(quoted);
+        held.add(
+            new Held(
+                text.answer(),
+                quoted.source(),
+                RestrictedWords.of(text.text().substring(span.start(), span.end()), List.of())));
+      }
+    }
+  }
+
+  private void findQuotations() {
+    Map<AnswerKey, RestrictedWords> bySource = new LinkedHashMap<>();
+    held.forEach(
+        sentences -> bySource.computeIfAbsent(sentences.source(), source -> words(source::equals)));
+    for (AnswerText text : bySource.isEmpty() ? List.<AnswerText>of() : texts) {
+      if (!restricted.test(text.answer()) && !isOwnAccount(text.answer())) {
+        ApparentText apparent = new ApparentText(text.text());
+        WordIndex index = new WordIndex(apparent.text());
+        bySource.forEach(
+            (source, words) ->
+                words
+                    .in(apparent, index)
+                    .forEach(span -> quotations.add(text.quoting(span, source))));
+      }
+    }
+  }
+
+  /** A return, or a referral that came first, says what its author knew independently. */
+  private boolean isOwnAccount(AnswerKey answer) {
+    long place = (isLeftByErasure(answer) ? original(answer) : answer).place();
+    return journal
+        .find(place)
+        .map(KnownEntry::event)
+        .filter(
+            event ->
+                (event instanceof ReviewEvent.ReviewOpened && place < firstRestricted)
+                    || (event instanceof ProgressEvent.StepDone done && done.agency().isPresent()))
+        .isPresent();
+  }
+
+  private boolean isLeftByErasure(AnswerKey answer) {
+    return journal
+        .find(answer.place())
+        .filter(
+            known ->
+                known.event() instanceof CorrectionEvent.Corrected
+                    && known.entry().metadata().by().equals(Actor.SERVICE))
+        .isPresent();
+  }
+
+  private AnswerKey original(AnswerKey answer) {
+    return journal.find(answer.place()).map(KnownEntry::event).orElse(null)
+                instanceof CorrectionEvent.Corrected correction
+            && correction.field().equals(answer.field())
+        ? new AnswerKey(correction.place(), answer.field())
+        : answer;
+  }
+
+  private List<QuotedWords> quotationsIn(AnswerText text) {
+    return quotations.stream().filter(text::holds).toList();
+  }
+
+  List<QuotedWords> all() {
+    return List.copyOf(quotations);
+  }
+
+  RestrictedWords words(Predicate<AnswerKey> sources) {
+    return sentences(found -> sources.test(found.source()));
+  }
+
+  RestrictedWords lostWith(Predicate<AnswerKey> erased) {
+    Set<String> kept =
+        sentences(found -> restricted.test(found.holder()) && !erased.test(found.holder()))
+            .sentences();
+    return sentences(found -> erased.test(found.holder()))
+        .only(sentence -> !kept.contains(sentence));
+  }
+
+  private RestrictedWords sentences(Predicate<Held> wanted) {
+    return RestrictedWords.union(held.stream().filter(wanted).map(Held::words));
+  }
+
+  /**
+   * Withholds every quotation in some entries. Their records are left out too, because the
+   * positions no longer apply.
+   *
+   * @param entries this journal, or the part of it that someone may see
+   */
+  List<JournalEntry> withhold(Set<Long> sequences, List<JournalEntry> entries) {
+    return entries.stream()
+        .map(
+            entry -> {
+              if (entry.event() instanceof ProtectionsRecorded recorded) {
+                List<QuotedWords> rest =
+                    recorded.quotations().stream()
+                        .filter(quoted -> !sequences.contains(quoted.answer().place()))
+                        .toList();
+                return entry.withEvent(
+                    new ProtectionsRecorded(rest, recorded.files(), recorded.addresses()));
+              }
+              return sequences.contains(entry.sequence()) ? withheld(entry) : entry;
+            })
+        .toList();
+  }
+
+  private JournalEntry withheld(JournalEntry entry) {
+    Map<String, Value> answers = new HashMap<>(entry.event().answers());
+    AnswerText.rewrite(
+            journal.find(entry.sequence()).orElseThrow().entry(),
+            text ->
+                RestrictedWords.replace(
+                    text.text(),
+                    quotationsIn(text).stream().map(text::spanOf).toList(),
+                    passage -> RestrictedWords.MARKER))
+        .forEach(answers::replace);
+    return entry.withEvent(entry.event().withAnswers(answers));
+  }
+}
