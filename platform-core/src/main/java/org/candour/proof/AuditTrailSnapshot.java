@@ -48,7 +48,9 @@ public interface AuditTrailSnapshot {
   /** Returns the reference numbers of a year that restores skipped. */
   LongPredicate skippedNumbers(int year);
 
-  /** Returns the references in the case list. */
+  /**
+   * Returns the references of the cases. Matters are left out, as each type has its own numbers.
+   */
   Set<String> references();
 
   /**

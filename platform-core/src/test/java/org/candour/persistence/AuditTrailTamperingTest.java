@@ -38,6 +38,15 @@ class AuditTrailTamperingTest {
   }
 
   @Test
+  void is_not_inferred_from_the_number_of_a_matter(TestStore db) {
+    AuditTrailFixture ledger = AuditTrailFixture.on(db);
+    ledger.tamper(
+        "update review_case set matter = true where :p",
+        "update reference_counter set last_given = 0 where :p");
+    assertEquals(List.of(), ledger.check().faults());
+  }
+
+  @Test
   void is_not_reported_for_an_untouched_audit_trail(TestStore db) {
     VerificationReport checked = AuditTrailFixture.on(db).check();
     assertEquals(List.of(), checked.faults());

@@ -285,9 +285,16 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
 
   @Override
   public Set<String> references() {
+    boolean hasMatters =
+        !sql.query(
+                "select 1 from information_schema.columns where table_schema = database() and table_name = 'review_case' and column_name = 'matter'",
+                row -> 1,
+                List.of())
+            .isEmpty();
     return new TreeSet<>(
         sql.query(
-            "select reference from review_case where partnership = ?",
+            "select reference from review_case where partnership = ?"
+                + (hasMatters ? " and not matter" : ""),
             row -> row.getString(1),
             List.of(partnershipId.value())));
   }
