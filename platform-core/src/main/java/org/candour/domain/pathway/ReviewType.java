@@ -199,6 +199,17 @@ public record ReviewType(
     return StepList.of(steps).derived(kind, derivation);
   }
 
+  /**
+   * Whether a step comes before another, counting a return as before the decision that it is for.
+   */
+  public boolean leadsUpTo(String earlier, String later) {
+    return precedes(earlier, later)
+        || steps.stream()
+            .filter(step -> step.owner() instanceof Owner.ByAgency && precedes(earlier, step.id()))
+            .flatMap(step -> step.guard().neededUntil().stream())
+            .anyMatch(decision -> from(decision).contains(later));
+  }
+
   /** Whether one step comes before another, directly or through further steps. */
   public boolean precedes(String earlier, String later) {
     return !earlier.equals(later) && from(earlier).contains(later);

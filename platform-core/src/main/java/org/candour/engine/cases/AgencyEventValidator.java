@@ -94,7 +94,7 @@ final class AgencyEventValidator {
         .filter(status -> status.step() instanceof Step.Endorsement && !status.isDone())
         .map(StepStatus::step)
         .filter(
-            approval -> asked.stream().allMatch(step -> type.precedes(approval.id(), step.id())))
+            approval -> asked.stream().allMatch(step -> type.leadsUpTo(approval.id(), step.id())))
         .findFirst();
   }
 

@@ -105,12 +105,31 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
             .filter(i -> groups.get(i).isReached())
             .max()
             .orElse(decided);
-    return firstUnfinished(groups, reached, Group::isActionable)
+    return firstUnfinished(groups, reached, group -> group.isActionable() || awaitsScreening(group))
         .or(
             () ->
                 firstUnfinished(
                     groups, decided, group -> group.isActionable() && group.hasOwnWork()))
         .or(() -> firstUnfinished(groups, reached, group -> true));
+  }
+
+  /** Whether its returns wait for a decision or approval that is in no stage. */
+  private boolean awaitsScreening(Group group) {
+    return group.steps().stream()
+        .filter(
+            returns ->
+                returns.state() == StepStatus.State.WAITS
+                    && returns.step().owner() instanceof Owner.ByAgency)
+        .anyMatch(
+            returns ->
+                review.steps().stream()
+                    .filter(ReviewProgress::isActionable)
+                    .map(StepStatus::step)
+                    .anyMatch(
+                        gate ->
+                            !(gate instanceof Step.Obligation)
+                                && gate.labels().stage().isEmpty()
+                                && review.type().precedes(gate.id(), returns.step().id())));
   }
 
   private boolean holdsOutcome(Group group) {

@@ -97,7 +97,7 @@ public record IdleSettings(ReviewType review, Step step) {
     List<Step.Decision> later =
         ReviewOutcome.mainDecisions(review).stream()
             .filter(
-                main -> review.precedes(step.id(), main.id()) && main.guard().onlyWhen().isEmpty())
+                main -> review.leadsUpTo(step.id(), main.id()) && main.guard().onlyWhen().isEmpty())
             .toList();
     return decision.options().stream()
         .filter(

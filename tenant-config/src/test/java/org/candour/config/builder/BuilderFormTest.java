@@ -138,15 +138,16 @@ class BuilderFormTest {
     assertThat(UnreachableSteps.in(author.review())).isEmpty();
   }
 
-  @Test
-  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision() {
+  @ParameterizedTest
+  @ValueSource(strings = {"decision", "agency-facts"})
+  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision(String next) {
     assertThat(
             author.errors(
                 STEPS,
                 "name: Triage",
                 "kind: decision",
                 MANAGER,
-                "before: decision",
+                "before: " + next,
                 "new-option.1.name: Proceed",
                 "new-option.2.name: Stop",
                 "new-option.2.category: no-further-action"))

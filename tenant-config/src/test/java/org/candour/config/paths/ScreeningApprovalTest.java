@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Map;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,11 +36,13 @@ class ScreeningApprovalTest {
           level: refuse
           tests: { met: { name: Concern, rule: NS-G-01, strength: have regard, fact: concern } }
           referral: { rule: NS-G-01, facts: [concern] }
+          stages: [Returns, Decision]
           steps:
             screen: { decision: Screening, who: manager, rule: NS-G-01, options: { go: Go, stop: Stop }, if they disagree: not set }
             approve: { endorsement: Approval, on: screen, who: chair, rule: NS-G-01, silence means: waits, outcomes: { agreed: { name: Agreed, then: goes on } } }
-            returns: { duty: Return, who: each involved agency, rule: NS-G-01, after: [approve] }
-            decide: { decision: Decision, who: manager, rule: NS-G-01, after: [approve], options: { hold: Hold, none: None }, if they disagree: not set, asks: { concern: { rule: NS-G-01 } } }
+            returns: { duty: Return, who: each involved agency, rule: NS-G-01, stage: Returns, after: [approve], needed until: decide }
+            decide: { decision: Decision, who: manager, rule: NS-G-01, stage: Decision, options: { hold: Hold, none: None }, if they disagree: not set, asks: { concern: { rule: NS-G-01 } } }
+            reviews: { duty: Management review, who: each involved agency, rule: NS-G-01, after: [{ decide: hold }] }
       """;
 
   private final CaseDriver driver =
@@ -71,6 +75,15 @@ class ScreeningApprovalTest {
     assertThat(driver.journal())
         .filteredOn(entry -> entry.verdict().has(EntryFlag.Kind.OVERRIDDEN))
         .hasSize(1);
+  }
+
+  @Test
+  void keeps_the_case_out_of_the_decision_stage() {
+    assertThat(
+            ReviewProgress.of(driver.assessment().reviews().get(0), driver.assessment().about())
+                .currentStage())
+        .map(ReviewStage::name)
+        .contains("Returns");
   }
 
   @Test
