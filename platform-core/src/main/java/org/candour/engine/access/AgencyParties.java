@@ -17,6 +17,7 @@ import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.AccessRecord.Representatives;
 import org.candour.engine.participants.CaseParticipants.Involvement;
 import org.candour.engine.participants.CaseParticipants.InvolvementKind;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
@@ -68,17 +69,26 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
 
   /** Returns the body that decides a review. */
   static Stream<String> decidingBody(ReviewType type) {
-    return type
-        .derivedFromSteps(DecidingBody.class, () -> DecidingBody.among(type.steps()))
-        .id()
-        .stream();
+    return type.derivedFromSteps(DecidingBody.class, () -> DecidingBody.of(type)).id().stream();
   }
 
   private record DecidingBody(Optional<String> id) {
-    static DecidingBody among(List<Step> steps) {
+    /**
+     * A decision on the way to the main one comes before any other, wherever it is written. A
+     * policy without {@code measured by} keeps its written order, on which stored access relies.
+     */
+    static DecidingBody of(ReviewType type) {
+      List<Step.Decision> main =
+          type.measuredBy().isEmpty() ? List.of() : ReviewOutcome.mainDecisions(type);
+      Comparator<Step> leadingFirst =
+          Comparator.comparing(
+              step ->
+                  main.stream()
+                      .noneMatch(decision -> type.from(step.id()).contains(decision.id())));
       return new DecidingBody(
-          steps.stream()
+          type.steps().stream()
               .filter(Step.Decision.class::isInstance)
+              .sorted(leadingFirst)
               .map(Step::owner)
               .flatMap(AgencyParties::body)
               .findFirst());
