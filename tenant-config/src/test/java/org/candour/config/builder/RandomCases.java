@@ -87,6 +87,10 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
       }
       endings.add(
           goals.stream().map(goal -> goal.id() + " " + played.status(goal.id()).state()).toList()
+              + played.status(step.id()).due().stream()
+                  .map(due -> due.rule().id() + " " + due.state())
+                  .toList()
+                  .toString()
               + refusal);
     }
     throw new AssertionError("No case missed the deadline of " + step.id() + ": " + endings);
@@ -110,10 +114,12 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
         .anyMatch(
             due ->
                 Set.of(
-                        StepDeadline.State.OVERDUE,
-                        StepDeadline.State.MISSED,
-                        StepDeadline.State.MET_LATE)
-                    .contains(due.state()));
+                            StepDeadline.State.OVERDUE,
+                            StepDeadline.State.MISSED,
+                            StepDeadline.State.MET_LATE)
+                        .contains(due.state())
+                    // A target has a date, but is never shown as overdue.
+                    || (due.target() && due.isOpen() && due.dueBefore().isPresent()));
   }
 
   /**

@@ -15,9 +15,11 @@ import org.candour.config.error.SourceLocation;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -148,8 +150,12 @@ public final class PlayedReview {
     }
   }
 
-  /** Adds the item without which a step would not arise. */
+  /** Adds the item or the overspend without which a step would not arise. */
   public void giveRiseTo(Step step) {
+    if (step.guard().onlyWhen().filter(Criterion.FigureIs.class::isInstance).isPresent()) {
+      perform(new ExampleCommand.Spend(CommissionEvent.CostKind.BUDGET, 100));
+      perform(new ExampleCommand.Spend(CommissionEvent.CostKind.INVOICE, 200));
+    }
     if (step.items().isFor(StepItems.ForEach.UNCHANGED_RESULT)) {
       perform(new ExampleCommand.Add(List.of(ExampleLists.Item.UNCHANGED_RESULT)));
     } else if (step.items().isFor(StepItems.ForEach.GOOD_PRACTICE)) {
