@@ -68,7 +68,7 @@ class RetentionCoverageTest {
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
       populationHash promise questions reading recommendation reference release restore review reviews role
-      rule seat section server step subject supersededBy text to type""";
+      rule seat section sections server step subject supersededBy text to type""";
 
   /**
    * Typed text that is hashed into the journal. Each form tells the user to name no one. An

@@ -102,9 +102,9 @@ class CaseLevelDutiesTest {
           referred.by(PeopleFixtures.MANAGER).does(CaseScenario.fact("died", CaseScenario.yes()));
       assertEquals(State.OPEN, duty(died.assessment(), "death").state());
       assertEquals(
-          Optional.of(day("Fri 6 Mar 2026")),
+          Optional.of(day("Mon 9 Mar 2026")),
           due(died.assessment(), "death").day(),
-          "five working days from becoming aware");
+          "five working days from when the death became known");
     }
 
     @Test

@@ -36,6 +36,7 @@ class HomeListRepositoryTest {
             HomeList.OPEN_ACTIONS,
             HomeList.IMPORTED_HISTORY,
             HomeList.SETUP_TASKS,
+            HomeList.LOST_PERIODS,
             HomeList.FAILED_MESSAGES);
     assertThat(of(db, TestStore.SAM)).contains(HomeList.MINUTES, HomeList.RETURN_APPROVALS);
 

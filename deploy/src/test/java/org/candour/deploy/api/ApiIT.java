@@ -425,7 +425,7 @@ class ApiIT {
       JsonNode others =
           tried(
               trialPath,
-              trialPath.contains("/5/")
+              trialPath.contains("/6/")
                   ? "partnership: dudley" + example.formatted("no")
                   : text.replaceFirst("(?m)^partnership: mk-together", "partnership: dudley"));
       assertEquals("partnership", others.at("/defects/0/path").asText(), others::toString);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipInputStream;
@@ -35,6 +36,9 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.tenancy.PartnershipId;
@@ -69,7 +73,15 @@ final class Observations {
 
   /** Returns the text of each view and document that the person can get, by its name. */
   SortedMap<String, String> of(PersonId person, String reference) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    read(person, reference).forEach((name, content) -> texts.put(name, content.toString()));
+    return texts;
+  }
+
+  /** Returns the views and documents themselves. */
+  Map<String, Object> read(PersonId person, String reference) {
     TenantUser user = world.cast().user(person);
+    world.services().packGenerator().run("node", true); // a pack is empty until it is laid out
     Map<String, Object> seen = new HashMap<>();
     seen.put("task list", TaskList.read(world, user, reference));
     seen.put("emails", emailsTo(person));
@@ -82,13 +94,12 @@ final class Observations {
               addReturns(user, view, seen);
               addLetters(user, view, seen);
               addPapers(user, view, seen);
+              addRedactedCopy(user, view, seen);
             });
     exports
         .ofCase(user, reference)
         .ifPresent(export -> seen.put("export", unzipped(export.content().array())));
-    SortedMap<String, String> texts = new TreeMap<>();
-    seen.forEach((name, content) -> texts.put(name, content.toString()));
-    return texts;
+    return seen;
   }
 
   /** Returns the words by which the person's search finds the case. */
@@ -173,6 +184,21 @@ final class Observations {
           .minutes()
           .view(user, meeting.body(), meeting.meeting(), Optional.empty())
           .ifPresent(minutes -> seen.put("minutes " + name, MinutesPaper.of(minutes)));
+    }
+  }
+
+  /** The copy that the business unit would send to a stranger. */
+  private void addRedactedCopy(TenantUser user, CaseView view, Map<String, Object> seen) {
+    if (view.caller().inBusinessUnit()) {
+      Selection selection =
+          new Selection(
+              new PersonQuery(List.of("Any Requester"), Optional.empty()),
+              Map.of(new RecordId(RecordId.Kind.CASE, view.reference()), Selection.Scope.WHOLE),
+              Set.of());
+      casework
+          .subjectAccess()
+          .redactedCopy(user, selection, List.of())
+          .ifPresent(copy -> seen.put("redacted copy", copy.documents()));
     }
   }
 

@@ -20,6 +20,7 @@ class ObservationsTest {
 
   private static final List<String> READ =
       List.of(
+          "Bundle",
           "ChronologyDocuments",
           "ContactLetterBuilder",
           "LetterBuilder",

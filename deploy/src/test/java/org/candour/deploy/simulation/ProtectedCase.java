@@ -15,6 +15,7 @@ import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
@@ -32,6 +33,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.retention.RetentionStatus;
@@ -216,6 +218,21 @@ final class ProtectedCase {
         new NoteCommand.AddCaseNote(words.next() + " rang. " + quotation());
     Attempts.submit(
         options -> world.casework().sharedNotes().add(manager, reference, note, options));
+  }
+
+  /** Records a safety warning, and repeats one of its sentences in a note. */
+  void warnAndQuote() {
+    String warning = "She has fled to " + words.next() + ".";
+    execute(
+        new ContactCommand.ChangeContactDetails(
+            MOTHER,
+            Map.of(ContactFields.SAFETY_WARNING, new Value.Text("Never visit alone. " + warning))));
+    Attempts.submit(
+        options ->
+            world
+                .casework()
+                .sharedNotes()
+                .add(manager, reference, new NoteCommand.AddCaseNote(warning), options));
   }
 
   void execute(CaseCommand command) {

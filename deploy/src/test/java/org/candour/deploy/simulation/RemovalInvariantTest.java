@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.deploy.PreviousRelease;
 import org.candour.deploy.admin.InstallationFixture;
@@ -21,6 +23,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.junit.jupiter.api.AfterAll;
@@ -67,6 +70,7 @@ class RemovalInvariantTest {
             event instanceof FamilyEvent family && family.member().equals(ProtectedCase.MOTHER);
 
     compare("address", () -> played.erase(mother, FamilyFields.ADDRESS));
+    compare("warning", () -> played.erase(event -> true, ContactFields.SAFETY_WARNING));
     compare("household", () -> played.erase(mother, FamilyFields.HOUSEHOLD));
     world
         .casework()
@@ -145,6 +149,16 @@ class RemovalInvariantTest {
 
   private void begin() {
     played = new ProtectedCase(world, WORDS);
+    if (TestScope.WHOLE) {
+      assertThat(
+              world
+                  .services()
+                  .packs()
+                  .make(
+                      world.cast().manager(),
+                      new PackTarget.OfReview(played.reference, "review-1")))
+          .isInstanceOf(Outcome.Done.class);
+    }
     seen = read();
     assertThat(seen)
         .contains(
@@ -152,6 +166,7 @@ class RemovalInvariantTest {
             played.askedAgency + " family " + played.sister);
     compare("restriction", played::restrict);
     played.quoteInNote();
+    played.warnAndQuote();
     played.addRelative(WORDS.next(), "sister", "Flat B, 3 " + played.refuge + " Ln.", Map.of());
     seen = read();
     seen.stream().filter(this::isSecret).forEach(word -> revealed.add("never hidden: " + word));
@@ -159,8 +174,11 @@ class RemovalInvariantTest {
 
   private boolean isSecret(String word) {
     return word.matches(
-            "(" + played.guest + "|manager export|manager report) .*" + played.informant)
-        || word.matches(played.askedAgency + " .*" + played.refuge);
+            "("
+                + played.guest
+                + "|manager export|manager redacted copy|manager report) .*"
+                + played.informant)
+        || word.matches("(" + played.askedAgency + "|manager redacted copy) .*" + played.refuge);
   }
 
   private void compare(String change, Runnable removal) {

@@ -31,9 +31,8 @@ class SubjectsInvariantTest {
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "case|family", "Released API fields describe the first subject.",
-          "history|export|pack .* \\d+", "They reproduce the entries, as they were made.",
-          "tasks|task list|emails",
-              "Contact is owed to the first subject only once it has begun, as in stored cases.");
+          "history|export|redacted copy|pack .* \\d+",
+              "They reproduce the entries, as they were made.");
 
   /** Where a genogram places each person says nothing about them. */
   private static final String GENOGRAM =
@@ -115,7 +114,6 @@ class SubjectsInvariantTest {
                   .packs()
                   .make(manager, new PackTarget.OfReview(reference, "review-1")))
           .isInstanceOf(Outcome.Done.class);
-      world.services().packGenerator().run("node", true);
       Map<String, String> seen = new TreeMap<>();
       new Observations(world, installation)
           .of(manager.person(), reference)

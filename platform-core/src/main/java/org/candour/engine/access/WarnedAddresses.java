@@ -77,6 +77,11 @@ public final class WarnedAddresses {
     }
   }
 
+  /** Whether anyone in the case has a warning. */
+  public boolean hasWarnings() {
+    return !warned.isEmpty();
+  }
+
   /** Returns every protected answer, whether or not it is recorded yet. */
   public List<Whereabouts> all() {
     return List.copyOf(covered);

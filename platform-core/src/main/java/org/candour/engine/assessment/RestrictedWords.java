@@ -51,7 +51,7 @@ public record RestrictedWords(Set<String> sentences) {
    *
    * @param open texts whose sentences anyone may repeat
    */
-  static RestrictedWords of(String text, List<WordIndex> open) {
+  public static RestrictedWords of(String text, List<WordIndex> open) {
     return new RestrictedWords(
         SENTENCE_END
             .splitAsStream(text)

@@ -31,7 +31,7 @@ public record Contact(
   }
 
   /**
-   * Whether steps are owed to them. The subject may be an infant, so none is until their contact
+   * Whether steps are owed to them. A subject may be an infant, so none is until their contact
    * details or a first step are recorded.
    */
   public boolean isIncluded() {

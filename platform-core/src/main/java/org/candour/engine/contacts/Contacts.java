@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Meanings;
@@ -28,7 +29,7 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * The people whom the reviews of a case contact, and what the family has been promised.
  *
- * @param people every living relative, the subject once they are included, and the practitioners
+ * @param people every living relative, each subject once they are included, and the practitioners
  */
 public record Contacts(List<Contact> people, List<Promise> promises) {
   /** The most practitioners in one case. */
@@ -43,6 +44,8 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
 
   /** Builds the lists from a case's entries, which must be in order. */
   public static Contacts of(Journal journal, Meanings meanings) {
+    Family family = Family.of(journal, Instant.MAX).withDeathsOfSubjects(meanings);
+    Predicate<String> isSubject = id -> family.member(id).filter(family::isAnySubject).isPresent();
     Map<String, Long> listedAt = new LinkedHashMap<>();
     Map<String, Map<String, Value>> details = new HashMap<>();
     Map<String, Promise> promises = new LinkedHashMap<>();
@@ -51,7 +54,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
       if (!known.isActive()) {
         continue;
       }
-      if (event instanceof FamilyEvent.RelativeAdded added) {
+      if (event instanceof FamilyEvent.RelativeAdded added && !isSubject.test(added.member())) {
         listedAt.put(added.member(), known.sequence());
       } else if (event instanceof ContactDetailsRecorded recorded) {
         listedAt.putIfAbsent(recorded.member(), known.sequence());
@@ -59,9 +62,8 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
         recorded.answers().forEach((id, value) -> own.put(id, value.open()));
         own.values()
             .removeIf(value -> value instanceof Value.NotKnown || value.displayText().isBlank());
-      } else if (event instanceof ContactEvent.ContactMade made
-          && made.member().equals(Family.SUBJECT)) {
-        listedAt.putIfAbsent(Family.SUBJECT, known.sequence());
+      } else if (event instanceof ContactEvent.ContactMade made && isSubject.test(made.member())) {
+        listedAt.putIfAbsent(made.member(), known.sequence());
       } else if (event instanceof PromiseMade made) {
         Value text = made.answers().getOrDefault(ContactFields.PROMISE, new Value.NotKnown());
         promises.put(
@@ -86,7 +88,6 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     Optional.of(known)));
       }
     }
-    Family family = Family.of(journal, Instant.MAX).withDeathsOfSubjects(meanings);
     List<Contact> people = new ArrayList<>();
     listedAt.forEach(
         (id, sequence) ->
@@ -96,8 +97,8 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
   }
 
   /**
-   * Returns the lists with the subject under their own name, and with a living subject even if they
-   * are not yet included.
+   * Returns the lists with each subject under their own name, and with a living subject even if
+   * they are not yet included.
    *
    * @param family the family with the case's facts applied, because those hold the subject's name
    *     and death
@@ -120,9 +121,10 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                 .orElse(person));
     if (family.firstErased()) {
       all.removeIf(person -> person.id().equals(Family.SUBJECT));
-    } else if (person(Family.SUBJECT).isEmpty()) {
-      contact(Family.SUBJECT, 0, Map.of(), family).ifPresent(all::add);
     }
+    family.subjects().stream()
+        .filter(subject -> person(subject.id()).isEmpty())
+        .forEach(subject -> contact(subject.id(), 0, Map.of(), family).ifPresent(all::add));
     return new Contacts(all, promises);
   }
 

@@ -69,9 +69,20 @@ public record SignificantDate(LocalDate day, String description) {
               .map(person -> person.details().get(ContactFields.DATE_TO_AVOID)),
           "Date to avoid for " + name);
     }
-    facts.bySubject().values().stream()
-        .flatMap(own -> own.valuesOf(Meaning.INCIDENT_DATE))
-        .forEach(day -> add(dates, Optional.of(day), "Anniversary of the incident"));
+    facts
+        .statedBySubject()
+        .forEach(
+            (subject, own) -> {
+              String whose =
+                  family
+                      .member(subject)
+                      .filter(member -> family.hasSeveralSubjects())
+                      .map(member -> " involving " + family.distinctName(member))
+                      .orElse("");
+              own.valuesOf(Meaning.INCIDENT_DATE)
+                  .forEach(
+                      day -> add(dates, Optional.of(day), "Anniversary of the incident" + whose));
+            });
     return dates;
   }
 

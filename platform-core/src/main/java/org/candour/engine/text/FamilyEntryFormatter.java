@@ -1,9 +1,12 @@
 package org.candour.engine.text;
 
 import java.util.List;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.family.Family;
 
 /** Describes changes to the family. Titles appear in lists, so they never include a name. */
@@ -24,6 +27,19 @@ final class FamilyEntryFormatter {
             .member(event.member())
             .map(member -> family.nameWithRelationship(member) + ".")
             .stream()
+            .toArray(String[]::new));
+  }
+
+  /**
+   * Describes a change to the case details, saying whose they are if each subject has their own.
+   */
+  static EntryText ofFacts(JournalEvent event, Facts facts) {
+    boolean personal = event.answers().keySet().stream().anyMatch(facts::isAnsweredForEach);
+    return EntryText.of(
+        "Case details updated",
+        CaseSubject.namesOfFirst(facts).stream()
+            .limit(personal ? 1 : 0)
+            .map(name -> "About " + name + ".")
             .toArray(String[]::new));
   }
 

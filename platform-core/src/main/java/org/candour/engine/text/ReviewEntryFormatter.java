@@ -18,7 +18,7 @@ record ReviewEntryFormatter(CaseNames names) {
       return EntryText.of(isMatter("review-1") ? "Reference allocated" : "Case opened");
     }
     if (event instanceof FactsRecorded) {
-      return EntryText.of("Case details updated");
+      return FamilyEntryFormatter.ofFacts(event, names.assessment().facts());
     }
     if (event instanceof ReviewOpened reviewOpened) {
       return opened(reviewOpened);

@@ -11,6 +11,7 @@ import org.candour.application.cases.Incident;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -25,6 +26,9 @@ import org.candour.engine.tasks.Task;
  * @param name their name, which tells them apart from any namesake
  */
 public record SubjectView(FamilyMember member, Facts facts, String name) {
+  /** Takes the place of a date of death while every subject is alive. */
+  public static final String NO_DEATH = "No death is recorded";
+
   private static final int MOST_NAMED = 3;
   private static final int ADULT_AGE = 18;
 
@@ -60,6 +64,23 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
         .collect(Collectors.joining("; "));
   }
 
+  /** Returns each subject's answer. Only those who died have a date of death, known or not. */
+  public static String answersTo(Field fact, List<SubjectView> subjects) {
+    if (fact.meaning() != Meaning.SUBJECT_DEATH) {
+      return forEach(subjects, own -> fact.displayText(own.of(fact.id())));
+    }
+    String deaths =
+        subjects.stream()
+            .filter(subject -> subject.member().hasDied())
+            .map(
+                subject ->
+                    subject.name()
+                        + ": "
+                        + subject.member().diedOn().map(Value::displayText).orElse("Not known"))
+            .collect(Collectors.joining("; "));
+    return deaths.isEmpty() ? NO_DEATH : deaths;
+  }
+
   /** Returns up to three names, or a count such as "4 adults". */
   public static String heading(List<SubjectView> subjects, LocalDate today) {
     if (subjects.size() <= MOST_NAMED) {
@@ -84,7 +105,12 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
     List<String> names =
         all(view).stream()
             .filter(subject -> step.subjects().contains(subject.member().id()))
-            .map(SubjectView::name)
+            .map(
+                subject ->
+                    (step.schedule().deaths().containsKey(subject.member().id())
+                            ? "the death of "
+                            : "")
+                        + subject.name())
             .toList();
     return names.isEmpty() ? Optional.empty() : Optional.of("About " + Sentence.and(names) + ".");
   }

@@ -109,14 +109,16 @@ public record CaseOverviewService(QueryRunner queries) {
 
   private static Optional<ContactsView> contacts(
       RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
-    boolean begun =
-        view.assessment().all().stream()
-            .flatMap(review -> review.steps().stream())
-            .filter(step -> step.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER))
-            .anyMatch(
-                step ->
-                    step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET);
-    return begun
+    boolean shown =
+        view.family().hasSeveralSubjects()
+            || view.assessment().all().stream()
+                .flatMap(review -> review.steps().stream())
+                .filter(step -> step.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER))
+                .anyMatch(
+                    step ->
+                        step.state() == StepStatus.State.OPEN
+                            || step.state() == StepStatus.State.MET);
+    return shown
             && Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
                 .handlesContacts()
         ? Optional.of(ContactsView.of(view, opened.caseFile(), List.of()))

@@ -21,6 +21,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -29,6 +30,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.matching.WordIndex;
 import org.candour.engine.retention.RetentionStatus;
 
@@ -47,6 +49,10 @@ final class ErasedWords {
   private final CaseIdentifiers before;
   private final CaseIdentifiers after;
   private final RestrictedWords restricted;
+
+  /** A redacted copy leaves out a note that repeats a warning only while the warning exists. */
+  private final RestrictedWords warnings;
+
   private final IdentifierSearch searchBefore;
   private final IdentifierSearch searchAfter;
   private final Map<String, Class<?>> quotable = new HashMap<>();
@@ -84,9 +90,25 @@ final class ErasedWords {
             .map(value -> new ProtectionEvent.AnswerKey(value.place(), value.field()))
             .collect(Collectors.toSet());
     restricted = RestrictedContent.in(journal).lostWith(answers::contains);
+    warnings = RestrictedWords.of(warningsIn(gone), List.of(new WordIndex(warningsIn(left))));
     searchBefore = new IdentifierSearch(before);
     searchAfter = new IdentifierSearch(after);
     gone.forEach(this::remember);
+  }
+
+  private static String warningsIn(List<JournalEntry> entries) {
+    return entries.stream()
+        .map(JournalEntry::event)
+        .filter(ContactEvent.ContactDetailsRecorded.class::isInstance)
+        .flatMap(event -> Stream.ofNullable(event.answers().get(ContactFields.SAFETY_WARNING)))
+        .map(Value::open)
+        .filter(Value.Text.class::isInstance)
+        .map(Value::displayText)
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String withoutWarnings(String text) {
+    return warnings.replaceIn(text, passage -> Value.Erased.MARKER);
   }
 
   /** Returns the entry with only those of its personal values. */
@@ -148,6 +170,7 @@ final class ErasedWords {
         traits.mayQuote() || traits.reach().leavesCase()
             ? withoutQuotations(text, event.getClass())
             : text;
+    rest = withoutWarnings(rest);
     return hasDetails() ? withoutDetails(rest, traits.reach().leavesCase()) : rest;
   }
 
@@ -160,7 +183,7 @@ final class ErasedWords {
 
   /** Redacts unsent work on this case. */
   String inDraft(String text) {
-    String rest = withoutRestricted(text);
+    String rest = withoutWarnings(withoutRestricted(text));
     return hasDetails() ? withoutDetails(rest, false) : rest;
   }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectAnswers;
+import org.candour.application.cases.family.SubjectStorage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
@@ -24,12 +25,14 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
+import org.candour.engine.access.WarnedAddresses;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.validation.Journal;
 
 /** Says whose each entry and answer of a case is, and which are warnings or restricted. */
 final class CaseTopics {
@@ -38,9 +41,12 @@ final class CaseTopics {
   private final Map<Long, JournalEvent> unrestricted = new HashMap<>();
   private final Map<String, RecordedPerson> people = new LinkedHashMap<>();
   private final Set<String> policyQuestions = new HashSet<>();
+  private final boolean hasWarnings;
 
   CaseTopics(CaseView view) {
     this.view = view;
+    this.hasWarnings =
+        new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings()).hasWarnings();
     view.history().forEach(entry -> entries.put(entry.sequence(), entry));
     view.withoutRestricted()
         .history()
@@ -170,13 +176,15 @@ final class CaseTopics {
       return Optional.empty();
     }
     if (event instanceof FamilyEvent.SubjectRecorded recorded) {
-      return QuestionTopics.of(
-          field, Optional.ofNullable(people.get(recorded.member())), true, where);
+      return ofQuestion(field, Optional.ofNullable(people.get(recorded.member())), true, where);
     }
     if (personId(entry).isPresent()) {
       return QuestionTopics.isWarning(field)
           ? Optional.of(Topic.warning(entry.sequence() + "-" + field.id(), field.label(), where))
-          : Optional.empty();
+          : personId(entry)
+              .filter(id -> hasWarnings && QuestionTopics.locates(field))
+              .map(people::get)
+              .map(Topic::whereabouts);
     }
     if (Referrer.field(field.id()).isPresent()) {
       return Optional.of(
@@ -197,12 +205,22 @@ final class CaseTopics {
             .filter(
                 member ->
                     new SubjectAnswers(view, view.history(), member.id())
-                        .includes(entry, field.id()))
+                            .includes(entry, field.id())
+                        || (SubjectStorage.isNamedInCaseDetails(member)
+                            && view.assessment().facts().isAnsweredForEach(field.id())))
             .findFirst()
             .map(member -> people.get(member.id()));
     boolean atReferral =
         event instanceof ReviewEvent.ReviewOpened || event instanceof ReviewEvent.FactsRecorded;
-    return QuestionTopics.of(field, subject, atReferral, where);
+    return ofQuestion(field, subject, atReferral, where);
+  }
+
+  private Optional<Topic> ofQuestion(
+      Field field, Optional<RecordedPerson> subject, boolean atReferral, String where) {
+    return subject
+        .filter(person -> hasWarnings && field.meaning().locatesSubject())
+        .map(Topic::whereabouts)
+        .or(() -> QuestionTopics.of(field, subject, atReferral, where));
   }
 
   /** Returns what is left of an answer without restricted material. */

@@ -23,7 +23,19 @@ final class QuestionTopics {
   private static final Set<String> WARNINGS =
       Set.of(ContactFields.SAFETY_WARNING, ContactFields.LEFT_OUT, FamilyFields.DO_NOT_CONTACT);
 
+  private static final Set<String> WHEREABOUTS =
+      Set.of(
+          FamilyFields.ADDRESS,
+          ContactFields.POSTAL_ADDRESS,
+          ContactFields.TELEPHONE,
+          ContactFields.EMAIL);
+
   private QuestionTopics() {}
+
+  /** Whether one of the service's own details says where a person can be found. */
+  static boolean locates(Field detail) {
+    return WHEREABOUTS.contains(detail.id());
+  }
 
   /** Whether one of the service's own family or contact details is a warning. */
   static boolean isWarning(Field detail) {

@@ -40,6 +40,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -79,6 +80,9 @@ record RecordLoader(RequestContext request) {
     for (JournalEntry entry : view.history()) {
       if (entry.event() instanceof CaseLinkEvent) {
         continue; // the bundle's recipient cannot open the other case
+      }
+      if (entry.event() instanceof ProtectionEvent) {
+        continue; // it holds nothing personal, and would reveal that there is a warning
       }
       List<RecordLine> answers = new ArrayList<>();
       List<Field> fields = formatter.fields(entry);

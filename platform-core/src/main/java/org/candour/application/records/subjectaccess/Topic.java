@@ -13,6 +13,8 @@ record Topic(Kind kind, String key, String logged, String description) {
     /** Details of someone whom the record does not identify. */
     UNATTRIBUTED,
     WARNING,
+    /** Where a person can be found, in a case with a safety warning. */
+    WHEREABOUTS,
     RESTRICTED
   }
 
@@ -22,6 +24,26 @@ record Topic(Kind kind, String key, String logged, String description) {
         "warning-" + key,
         "safety information in " + where,
         "Safety information in " + where + ": " + label);
+  }
+
+  static Topic whereabouts(RecordedPerson person) {
+    return new Topic(
+        Kind.WHEREABOUTS,
+        whereaboutsKey(person.id()),
+        "the address and contact details of the " + person.role(),
+        "Address and contact details of "
+            + person.description()
+            + ". This case has a safety warning, so these could put someone in danger");
+  }
+
+  private static String whereaboutsKey(String person) {
+    return "whereabouts-" + person;
+  }
+
+  /** Whether it is a person's own details. */
+  boolean belongsTo(String person) {
+    return (kind == Kind.PERSON && key.equals(person))
+        || (kind == Kind.WHEREABOUTS && key.equals(whereaboutsKey(person)));
   }
 
   static Topic restricted(long entry) {

@@ -27,7 +27,7 @@ final class Withholding {
   }
 
   private boolean isRequester(Topic topic) {
-    return topic.kind() == Topic.Kind.PERSON && requester.equals(Optional.of(topic.key()));
+    return requester.filter(topic::belongsTo).isPresent();
   }
 
   private Optional<InclusionReason> reasonFor(Topic topic) {

@@ -81,6 +81,10 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
 
   /** A fact that is each subject's own, or that differs between them, is given for each of them. */
   private String forEachSubject(ReviewAnswer answer) {
+    if (answer.field().meaning() == Meaning.SUBJECT_DEATH
+        && record.family().subjects().stream().noneMatch(FamilyMember::hasDied)) {
+      return SubjectView.NO_DEATH;
+    }
     if (answer.origin() != ReviewAnswer.Origin.FACT
         || !record.answers().facts().hasSeveralSubjects()) {
       return answer.text();
@@ -91,11 +95,14 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
     if (fact.meaning() == Meaning.SUBJECT_NAME) {
       return Sentence.and(subjects.stream().map(SubjectView::name).toList());
     }
+    if (fact.meaning() == Meaning.SUBJECT_DEATH) {
+      return SubjectView.answersTo(fact, subjects);
+    }
     Function<Facts, String> text = own -> fact.displayText(own.of(fact.id()));
     List<String> texts = subjects.stream().map(SubjectView::facts).map(text).distinct().toList();
     return texts.size() == 1 && !facts.isAnsweredForEach(fact.id())
         ? texts.get(0)
-        : SubjectView.forEach(subjects, text);
+        : SubjectView.answersTo(fact, subjects);
   }
 
   /** The case's own dates, such as the incident's, come before those of the review. */

@@ -48,6 +48,10 @@ final class ReportPaper {
                     + ", on "
                     + LondonTime.format(LondonTime.dayOf(act.at()))
                     + ".")
-        .orElse("Draft. The chair has not signed off this report.");
+        .orElse(
+            "Draft. The chair has not signed off this report."
+                + (report.unchecked().sections().isEmpty()
+                    ? ""
+                    : " Text copied into it has not been checked, and may be out of date."));
   }
 }

@@ -308,7 +308,7 @@ class PackServiceTest {
     assertThat(frontSheet(pack))
         .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
         .anyMatch(line -> line.matches(".*Council: Not received"))
-        .anyMatch(line -> line.endsWith(": A fall."));
+        .anyMatch(line -> line.contains(": A fall. (Source: Referral from Northshire Police, "));
     assertThat(ground.text("manager", 1, 1, 1))
         .contains("Received, page " + page, "Not received", "A fall.", "Contents");
   }

@@ -199,6 +199,27 @@ class RedactedCopyTest {
   }
 
   @Test
+  void needs_a_choice_of_its_own_to_say_where_someone_is_once_there_is_a_warning(TestStore db) {
+    Request dean = request(family(SearchScenario.on(db)), "Dean Hartwell");
+    List<String> choices =
+        dean.leftOut().stream()
+            .filter(item -> item.description().contains("Leanne"))
+            .map(BundlePreview.LeftOut::id)
+            .toList();
+    assertThat(choices).hasSize(2);
+    InclusionReason known = InclusionReason.ALREADY_KNOWN;
+
+    assertThat(dean.copy(dean.selection(Optional.of(FATHER), Map.of(choices.get(0), known))))
+        .contains("Mother")
+        .doesNotContain("Quince", "7700", "protected");
+    assertThat(
+            dean.copy(
+                dean.selection(
+                    Optional.of(FATHER), Map.of(choices.get(0), known, choices.get(1), known))))
+        .contains("Quince", "7700");
+  }
+
+  @Test
   void does_not_guess_who_the_requester_is(TestStore db) {
     Siblings family = family(SearchScenario.on(db));
     Request oscar = request(family, "Oscar Hartwell", "2018-09-03");

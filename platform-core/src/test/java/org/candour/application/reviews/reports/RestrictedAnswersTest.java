@@ -164,6 +164,7 @@ class RestrictedAnswersTest {
   void stays_out_of_a_signed_report_and_a_later_note_once_it_is_erased(TestStore db) {
     sent(db);
     done(at.save("manager", "analysis", "We heard that she fears the father.", 0));
+    at.check("manager");
     long submission =
         done(at.execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
             .submission()

@@ -113,10 +113,16 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         : Optional.of(new FamilyCommand.ChangeFamilyMember(member.get().id(), changes));
   }
 
+  /** The only subject is preselected, which says something only beside a new relationship. */
   private boolean isDefault(String detail, Value value) {
+    String relationship =
+        detail.equals(FamilyFields.RELATED_TO)
+            ? FamilyFields.RELATIONSHIP
+            : FamilyFields.SECOND_RELATIONSHIP;
     return value instanceof Value.NotKnown
         || (detail.endsWith(FamilyFields.RELATED_TO)
             && !view.family().hasSeveralSubjects()
+            && !(merge().changes().get(relationship) instanceof Value.Choice)
             && value.displayText().equals(view.family().subjects().get(0).id()));
   }
 

@@ -4,14 +4,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relatives;
+import org.candour.engine.validation.Journal;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -35,6 +39,7 @@ public record FamilyMemberView(
     boolean subject,
     boolean removable,
     boolean doNotContact,
+    boolean safetyWarning,
     List<AnswerLine> details,
     String url) {
   /** Builds the view of a member, with the details that the user can see. */
@@ -62,8 +67,21 @@ public record FamilyMemberView(
         family.isAnySubject(member),
         family.canRemove(member),
         member.doNotContact(),
+        hasSafetyWarning(view, member),
         details(family, member),
         FamilyPage.url(view) + Urls.of("members", member.id()));
+  }
+
+  /** Only those who handle family contact have the entries that hold one. */
+  private static boolean hasSafetyWarning(CaseView view, FamilyMember member) {
+    return Journal.of(view.history())
+        .active(ContactEvent.ContactDetailsRecorded.class)
+        .filter(recorded -> recorded.member().equals(member.id()))
+        .flatMap(
+            recorded -> Stream.ofNullable(recorded.answers().get(ContactFields.SAFETY_WARNING)))
+        .reduce((earlier, later) -> later)
+        .filter(value -> value.open() instanceof Value.Text text && !text.text().isBlank())
+        .isPresent();
   }
 
   private static List<AnswerLine> details(Family family, FamilyMember member) {

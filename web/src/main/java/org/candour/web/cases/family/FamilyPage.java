@@ -38,6 +38,13 @@ public record FamilyPage(
   /** A subject, with what the heading calls them. */
   public record Subject(String name, FamilyMemberView person) {}
 
+  /** Returns the relatives who have a warning. */
+  public List<FamilyMemberView> warned() {
+    return relatives.stream()
+        .filter(person -> person.doNotContact() || person.safetyWarning())
+        .toList();
+  }
+
   static FamilyPage of(CaseView view, ChronologyFilter filter, String contactSummary) {
     Family family = view.family();
     Optional<Genogram> genogram = Genogram.of(view);

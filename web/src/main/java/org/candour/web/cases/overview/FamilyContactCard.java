@@ -6,6 +6,7 @@ import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.reviews.contacts.ContactLine;
 
@@ -18,13 +19,16 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
 
   private static final int SHOWN = 5;
 
-  /** One relative. */
+  /** One relative. A subject's card gives any safety warning in place of the progress. */
   public record Relative(String name, String relationship, String progress, String warning) {
     static Relative of(ContactsView view, Contact person, String relationship) {
       return new Relative(
           person.name(),
           relationship,
-          FamilyContactCard.progress(view, person),
+          person
+              .detail(ContactFields.SAFETY_WARNING)
+              .filter(warning -> view.caseView().family().hasSeveralSubjects())
+              .orElseGet(() -> FamilyContactCard.progress(view, person)),
           ContactLine.warning(person));
     }
   }

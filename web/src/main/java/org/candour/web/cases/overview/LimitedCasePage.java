@@ -26,6 +26,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.AgencyRequestCard;
@@ -116,7 +117,15 @@ public record LimitedCasePage(
     if (requests.isEmpty()) {
       return subjectName(view).orElse(view.title());
     }
-    String family = view.family().nonSubjects().isEmpty() ? "" : " and their family";
+    Relatives relatives = new Relatives(view.family());
+    boolean unrelated =
+        view.family().subjects().size() > 1
+            && view.family().subjects().stream()
+                .anyMatch(subject -> relatives.subjectsOf(subject).isEmpty());
+    String family =
+        view.family().nonSubjects().isEmpty()
+            ? ""
+            : " and their " + (unrelated ? "families" : "family");
     return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
   }
 

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
@@ -163,7 +164,11 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
                     prefix(number) + field.id(),
                     field,
                     Optional.empty(),
-                    !shared && field.meaning() != Meaning.INCIDENT_DATE,
+                    !shared
+                        && field.meaning() != Meaning.INCIDENT_DATE
+                        && type.onlyWhen().stream()
+                            .flatMap(Criterion::factIds)
+                            .noneMatch(field.id()::equals),
                     family.submitted(),
                     errors))
         .toList();

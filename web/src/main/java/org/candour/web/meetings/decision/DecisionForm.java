@@ -177,11 +177,7 @@ public record DecisionForm(
         step.questions().stream()
             .map(PathwayQuestion::field)
             .filter(fact -> view.assessment().facts().isAnsweredForEach(fact.id()))
-            .map(
-                fact ->
-                    new AnswerLine(
-                        fact.label(),
-                        SubjectView.forEach(subjects, own -> fact.displayText(own.of(fact.id())))));
+            .map(fact -> new AnswerLine(fact.label(), SubjectView.answersTo(fact, subjects)));
     Stream<AnswerLine> results =
         review.tests().stream()
             .map(ReviewStatus.TestReport::test)
