@@ -34,10 +34,6 @@ class SubjectsInvariantTest {
           "history|export|redacted copy|pack .* \\d+",
               "They reproduce the entries, as they were made.");
 
-  /** Where a genogram places each person says nothing about them. */
-  private static final String GENOGRAM =
-      "Picture\\[drawing=.*?(?=, (Heading|Chapter|Words|Table)\\[)";
-
   @Test
   void changes_nothing_that_is_said_of_unrelated_residents() throws Exception {
     Map<String, String> seen = compare(SeveralSubjects.residents());
@@ -117,10 +113,7 @@ class SubjectsInvariantTest {
       Map<String, String> seen = new TreeMap<>();
       new Observations(world, installation)
           .of(manager.person(), reference)
-          .forEach(
-              (name, text) ->
-                  seen.put(
-                      withoutIds(name, family), withoutIds(text.replaceAll(GENOGRAM, ""), family)));
+          .forEach((name, text) -> seen.put(withoutIds(name, family), withoutIds(text, family)));
       seen.keySet().removeIf(name -> EXCEPTIONS.keySet().stream().anyMatch(name::matches));
       return seen;
     }

@@ -62,6 +62,11 @@ public final class Relatives {
         .toList();
   }
 
+  /** Whether a person is this to a subject, as recorded or through a brother or sister. */
+  public boolean is(FamilyMember member, Relationship relationship, FamilyMember subject) {
+    return kinOf(subject).get(member.id()) == relationship;
+  }
+
   /** Returns the people whom the record relates to no subject. */
   public List<FamilyMember> unplaced() {
     return family.nonSubjects().stream().filter(member -> subjectsOf(member).isEmpty()).toList();

@@ -20,6 +20,7 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Kinship;
 import org.candour.engine.family.Relationship;
+import org.candour.engine.family.Relatives;
 
 /**
  * The people of a genogram, grouped into families. They are ordered by their details, so that the
@@ -30,7 +31,12 @@ final class GenogramPeople {
   private final Set<String> subjects;
   private final Set<String> erased = new HashSet<>();
 
+  private final Family family;
+  private final Relatives relatives;
+
   GenogramPeople(Family family) {
+    this.family = family;
+    this.relatives = new Relatives(family);
     subjects = family.subjects().stream().map(FamilyMember::id).collect(Collectors.toSet());
     Map<String, String> keys = new HashMap<>();
     family
@@ -160,7 +166,7 @@ final class GenogramPeople {
   }
 
   String name(FamilyMember member) {
-    return erased.contains(member.id()) ? "Details erased" : member.displayName();
+    return erased.contains(member.id()) ? "Details erased" : family.distinctName(member);
   }
 
   /**
@@ -200,11 +206,7 @@ final class GenogramPeople {
         .filter(
             relationship ->
                 subjectsIn(tree).stream()
-                    .allMatch(
-                        subject ->
-                            member
-                                .links()
-                                .contains(new FamilyMember.Link(relationship, subject.id()))))
+                    .allMatch(subject -> relatives.is(member, relationship, subject)))
         .findFirst();
   }
 

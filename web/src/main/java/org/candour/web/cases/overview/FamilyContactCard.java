@@ -50,6 +50,9 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
     return view.log(person).stream()
         .findFirst()
         .map(last -> "Last contact " + CaseDates.brief(last.happened().day(), view.today()))
-        .orElse(person.isLeftOut() ? "Left out, with a reason" : "Not contacted yet");
+        .orElse(
+            person.isLeftOut()
+                ? "Left out, with a reason"
+                : "Not contacted" + (person.doNotContact() ? "" : " yet"));
   }
 }
