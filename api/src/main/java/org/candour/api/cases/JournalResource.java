@@ -7,6 +7,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.Compressed;
 import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.view.HashChainCheckResponse;
 import org.candour.api.common.view.JournalEntryResponse;
@@ -24,6 +26,8 @@ import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.records.audittrail.AuditTrailService;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProtectionEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +55,25 @@ public class JournalResource extends AbstractResource {
     return new Journal(reference, HashChainCheckResponse.of(intact), entries(view, stored, after));
   }
 
-  private static List<JournalEntryResponse> entries(
-      CaseView view, List<StoredEntry> all, long after) {
+  /**
+   * A released client would take the service's record of protections for a change to the case
+   * details, so gets it only once the chain continues from it.
+   */
+  private List<JournalEntry> historyForClient(CaseView view) {
+    String version = header(ApiVersionFallbacks.HEADER);
+    boolean released =
+        version == null || !LocalDate.parse(version).isAfter(ApiVersionFallbacks.DECEMBER_30);
+    int end = view.history().size();
+    while (released && end > 0 && view.history().get(end - 1).event() instanceof ProtectionEvent) {
+      end--;
+    }
+    return view.history().subList(0, end);
+  }
+
+  private List<JournalEntryResponse> entries(CaseView view, List<StoredEntry> all, long after) {
     Map<Long, StoredEntry> stored =
         all.stream().collect(Collectors.toMap(StoredEntry::sequence, Function.identity()));
-    return view.history().stream()
+    return historyForClient(view).stream()
         .filter(entry -> entry.sequence() > after)
         .map(
             entry -> {
