@@ -286,6 +286,9 @@ final class OwnTenantCrawl {
     if (route.equals("/kept/draft")) {
       return redirected("^.*/notes$", "/kept/draft");
     }
+    if (route.endsWith("/lost-work")) {
+      return redirected("/history/removal$", "/lost-work");
+    }
     if (route.equals("/p/{partnership}/history")) {
       return redirected("/history/removal$", "/history");
     }

@@ -274,6 +274,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("problem", "refused");
     all.put("guide", "index");
     all.put("section", "analysis");
+    all.put("sections", "analysis");
+    all.put("recordVersion", "1");
+    all.put("restore", "none"); // the demo has not been restored
     all.put("document", "review-terms");
     for (String where : List.of("getDocumentTemplate", "document-templates")) {
       all.put(where + ":form", "referral");

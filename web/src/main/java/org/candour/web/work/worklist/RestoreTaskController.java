@@ -9,12 +9,14 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.function.Function;
 import org.candour.application.common.command.CompleteRestoreTask;
 import org.candour.application.work.home.RestoreTaskService;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -29,28 +31,35 @@ public class RestoreTaskController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("restore") @DefaultValue("") String restore) {
-    return flow(restore).show();
+    return withForm(restore, FormFlow::show);
   }
 
   @POST
   public Response complete(@QueryParam("restore") @DefaultValue("") String restore, FormData data) {
-    return flow(restore)
-        .submit(
-            data,
-            options ->
-                restoreTaskService.complete(user(), new CompleteRestoreTask(restore), options),
-            Urls.of("p", partnership, "work"),
-            FlashMessage.RECORDED);
+    return withForm(
+        restore,
+        flow ->
+            flow.submit(
+                data,
+                options ->
+                    restoreTaskService.complete(user(), new CompleteRestoreTask(restore), options),
+                home(),
+                FlashMessage.RECORDED));
   }
 
-  private FormFlow flow(String restore) {
+  /** Goes to Home if the task is not open, because a colleague may have completed it. */
+  private Response withForm(String restore, Function<FormFlow, Response> action) {
+    require(caller().inBusinessUnit());
     Page layout = Page.of(caller(), MenuSection.WORK, "Repeat lost work");
-    return FormFlow.of(
-        form ->
-            restoreTaskService
-                .view(user(), restore)
-                .map(task -> RestoreTaskPage.of(user().partnership(), task))
-                .map(page -> new FormPage("worklist/lost-work.vm", layout, page))
-                .orElseGet(() -> new FormPage("worklist/no-lost-work.vm", layout, "")));
+    return restoreTaskService
+        .view(user(), restore)
+        .map(task -> RestoreTaskPage.of(user().partnership(), task))
+        .map(page -> FormFlow.of(form -> new FormPage("worklist/lost-work.vm", layout, page)))
+        .map(action)
+        .orElseGet(() -> PageResponses.redirectTo(home()));
+  }
+
+  private String home() {
+    return Urls.of("p", partnership, "work");
   }
 }
