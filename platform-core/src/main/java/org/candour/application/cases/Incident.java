@@ -1,6 +1,5 @@
 package org.candour.application.cases;
 
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,7 @@ public record Incident(Facts facts) {
    *
    * @param question the question that it answers; empty if that asks simply what happened
    */
-  public record Account(String question, String text) {}
+  public record Account(String id, String question, String text) {}
 
   public boolean wasDeath() {
     return facts.isYes(Meaning.SUBJECT_DIED);
@@ -35,13 +34,9 @@ public record Incident(Facts facts) {
     return facts.isYes(Meaning.SUBJECT_HARMED) ? Optional.of("Serious harm") : Optional.empty();
   }
 
-  public Optional<LocalDate> date() {
-    return facts.dayOf(Meaning.SUBJECT_DEATH).or(() -> facts.dayOf(Meaning.INCIDENT_DATE));
-  }
-
-  /** Whether {@link #date} is a recorded date of death. A person can die days after an incident. */
-  public boolean isDatedByDeath() {
-    return facts.dayOf(Meaning.SUBJECT_DEATH).isPresent();
+  /** Returns the date of the incident, in full or in part. It is never a date of death. */
+  public Optional<Value> date() {
+    return facts.dateOf(Meaning.INCIDENT_DATE);
   }
 
   /** Returns the account in a referral's answers, or else its first narrative answer. */
@@ -57,6 +52,7 @@ public record Incident(Facts facts) {
         .map(
             field ->
                 new Account(
+                    field.id(),
                     isAccount(field) ? "" : field.label(),
                     field.displayText(answers.of(field.id()))));
   }

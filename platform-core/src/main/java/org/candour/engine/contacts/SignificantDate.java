@@ -57,8 +57,8 @@ public record SignificantDate(LocalDate day, String description) {
     Contacts contacts = Contacts.of(Journal.of(journal), facts.meanings());
     for (FamilyMember member : family.members()) {
       String name =
-          member.isSubject()
-              ? member.name().orElse("the subject")
+          family.isAnySubject(member) && member.name().isEmpty()
+              ? "the subject"
               : family.nameWithRelationship(member);
       add(dates, member.born(), (member.isUnborn() ? "Due date of " : "Birthday of ") + name);
       add(dates, member.diedOn(), "Anniversary of the death of " + name);
@@ -70,8 +70,19 @@ public record SignificantDate(LocalDate day, String description) {
           "Date to avoid for " + name);
     }
     facts
-        .valuesOf(Meaning.INCIDENT_DATE)
-        .forEach(day -> add(dates, Optional.of(day), "Anniversary of the incident"));
+        .statedBySubject()
+        .forEach(
+            (subject, own) -> {
+              String whose =
+                  family
+                      .member(subject)
+                      .filter(member -> family.hasSeveralSubjects())
+                      .map(member -> " involving " + family.distinctName(member))
+                      .orElse("");
+              own.valuesOf(Meaning.INCIDENT_DATE)
+                  .forEach(
+                      day -> add(dates, Optional.of(day), "Anniversary of the incident" + whose));
+            });
     return dates;
   }
 

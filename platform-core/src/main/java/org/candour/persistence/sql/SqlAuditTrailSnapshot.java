@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
@@ -259,10 +260,41 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
   }
 
   @Override
+  public LongPredicate skippedNumbers(int year) {
+    LongPredicate none = number -> false;
+    if (sql.query(
+            "select 1 from information_schema.tables where table_schema = database()"
+                + " and table_name = 'reference_gap'",
+            row -> 1,
+            List.of())
+        .isEmpty()) {
+      return none; // an earlier release's schema
+    }
+    return sql
+        .<LongPredicate>query(
+            "select last_skipped - skipped, last_skipped from reference_gap where partnership = ? and for_year = ?",
+            row -> {
+              long before = row.getLong(1);
+              long last = row.getLong(2);
+              return number -> number > before && number <= last;
+            },
+            List.of(partnershipId.value(), year))
+        .stream()
+        .reduce(none, LongPredicate::or);
+  }
+
+  @Override
   public Set<String> references() {
+    boolean hasMatters =
+        !sql.query(
+                "select 1 from information_schema.columns where table_schema = database() and table_name = 'review_case' and column_name = 'matter'",
+                row -> 1,
+                List.of())
+            .isEmpty();
     return new TreeSet<>(
         sql.query(
-            "select reference from review_case where partnership = ?",
+            "select reference from review_case where partnership = ?"
+                + (hasMatters ? " and not matter" : ""),
             row -> row.getString(1),
             List.of(partnershipId.value())));
   }

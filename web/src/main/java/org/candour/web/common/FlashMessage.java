@@ -30,6 +30,10 @@ public enum FlashMessage {
   RESPONSE_RECORDED("Your response has been recorded. The group has not decided yet."),
   NOT_COUNTED(
       "This is saved in the history, but it does not complete the task because it broke a rule. The history says which. Record it again once that is put right."),
+  DEATH_RECORDED(
+      "The death has been recorded, and open requests now show it. Check the tasks for any notice that is due."),
+  DEATH_WITHDRAWN(
+      "The record of the death has been withdrawn. Tell anyone who was notified. If another subject died, record their death now."),
   MATTER_OPENED("It has been added to the register."),
   AUDIT_QUESTIONS("The questions have been saved."),
   AUDIT_SUBJECT("The subject has been saved."),
@@ -131,6 +135,7 @@ public enum FlashMessage {
   REVIEWER_ASKED("Your request has been added to the reviewer’s page for this review."),
   REVIEWER_REPLIED("Your reply has been added to the case."),
   NOTE_SHARED("Note added to the case."),
+  REPORT_CHECKED("Text marked as checked."),
   REPORT_SAVED("Section saved."),
   REPORT_SENT("The report is recorded as sent."),
   REPORT_SECTION_REQUESTED("Section requested. It is now one of its author’s tasks."),

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AccessEvent;
@@ -35,6 +36,7 @@ import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -328,6 +330,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   PrivacyEvent.PrivacyNoticeSaved.class,
                   new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
               Map.entry(
+                  ProtectionEvent.ProtectionsRecorded.class,
+                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  IdentifierKind.RESTRICTED, new Fallback(DECEMBER_31, IdentifierKind.REFERENCE)),
+              Map.entry(
                   DisclosureEvent.MatchesConfirmed.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(
@@ -336,6 +343,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   ReportEvent.ReportRedirected.class,
                   new Fallback(DECEMBER_30, ReportEvent.ReportSubmitted.class)),
+              Map.entry(
+                  ReportEvent.ReportTextChecked.class,
+                  new Fallback(DECEMBER_31, ReportEvent.ReportSectionSaved.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(
                   BusinessEvent.ItemRaised.class,

@@ -3,10 +3,13 @@ package org.candour.application.common.request;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -31,8 +34,7 @@ public record ServiceEntries(
     PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** Appends an entry, and updates its case's projections. */
   public void append(String id, JournalEntry entry) {
-    new JournalWriter(partnership, tx, now)
-        .append(id, List.of(entry), data.journal(entry.subject(), id).head(), framework());
+    write(id, data.journal(entry.subject(), id), List.of(entry));
     if (entry.subject().kind() == JournalSubject.Kind.CASE) {
       data.cases().markChanged(id);
       reproject(id, data.journal(entry.subject(), id));
@@ -63,7 +65,36 @@ public record ServiceEntries(
           new JournalEntry(
               subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
     }
-    new JournalWriter(partnership, tx, now).append(id, entries, journal.head(), framework);
+    write(id, journal, entries);
+  }
+
+  private void write(String id, PartnershipData.StoredJournal journal, List<JournalEntry> entries) {
+    new JournalWriter(partnership, tx, now)
+        .append(
+            id,
+            new ProtectionRecorder(tx, data).follow(journal.entries(), entries),
+            journal.head(),
+            framework());
+  }
+
+  /** Returns the owner of the journal with this stored id; empty if there is no such journal. */
+  public Optional<JournalSubject> ownerOf(String id) {
+    return tx.journals().newest(partnership, id, 1, 0).stream()
+        .findFirst()
+        .map(StoredEntry::journal)
+        .map(
+            stored ->
+                switch (stored.kind()) {
+                  case CASE -> stored;
+                  case PARTNERSHIP -> JournalSubject.ofPartnership(partnership.value());
+                  case BODY ->
+                      data.history().versions().stream()
+                          .flatMap(version -> version.bodies().keySet().stream())
+                          .filter(body -> Ids.ofBody(body).equals(id))
+                          .findFirst()
+                          .map(JournalSubject::ofBody)
+                          .orElse(stored);
+                });
   }
 
   /** Returns the version in force, or the first version if none is in force yet. */

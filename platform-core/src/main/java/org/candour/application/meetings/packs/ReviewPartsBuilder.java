@@ -106,11 +106,15 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   private Stream<PackedPart> answered(String step, Rule rule) {
     List<String> agencies = List.copyOf(snapshot.view().framework().knownAgencies());
     return Engine.paperSources(
-            snapshot.view().history(), snapshot.review(), drawnFrom(step, rule), snapshot.made())
+            snapshot.view().history(),
+            snapshot.review(),
+            drawnFrom(step, rule),
+            snapshot.made(),
+            snapshot.view().seenSubjects())
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->
-                !snapshot.view().redacted().contains(source.sequence())
+                snapshot.view().showsAnswers(source.sequence())
                     || snapshot.takenBack().contains(source.sequence())
                     || !withheldQuestions(source).isEmpty())
         .sorted(

@@ -105,14 +105,14 @@ public record ExportSummary(
     }
   }
 
-  private static void chronology(Field field, @Nullable Value value, List<String> lines) {
-    if (value != null && value.open() instanceof Value.Rows rows) {
+  private void chronology(Field field, @Nullable Value value, List<String> lines) {
+    if (value != null && view.seenSubjects().worded(field, value) instanceof Value.Rows rows) {
       rows.rows().forEach(row -> lines.add("      " + field.displayText(row)));
     }
   }
 
-  private static void marks(JournalEntry entry, List<String> lines) {
-    for (EntryFlag flag : entry.verdict().marks()) {
+  private void marks(JournalEntry entry, List<String> lines) {
+    for (EntryFlag flag : formatter().flags(entry)) {
       lines.add(
           "   "
               + FormattedEntry.flagLabel(flag.kind())
@@ -223,9 +223,7 @@ public record ExportSummary(
     private void votes(Sitting sitting) {
       lines.add(
           "   Votes: "
-              + (sitting.votes().isEmpty()
-                  ? "none taken"
-                  : CaseEntryFormatter.votes(sitting.votes())));
+              + (sitting.votes().isEmpty() ? "none taken" : formatter().votes(entry).summary()));
       sitting.votes().stream()
           .filter(v -> v.ballot() == Ballot.NO)
           .forEach(v -> lines.add("   Dissent: " + inSeat(v, sitting)));

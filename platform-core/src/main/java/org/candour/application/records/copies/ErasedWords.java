@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.DistinctiveSearch;
@@ -14,18 +15,23 @@ import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.access.EventTraits;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.matching.WordIndex;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -42,6 +48,11 @@ final class ErasedWords {
   private final Meanings meanings;
   private final CaseIdentifiers before;
   private final CaseIdentifiers after;
+  private final RestrictedWords restricted;
+
+  /** A redacted copy leaves out a note that repeats a warning only while the warning exists. */
+  private final RestrictedWords warnings;
+
   private final IdentifierSearch searchBefore;
   private final IdentifierSearch searchAfter;
   private final Map<String, Class<?>> quotable = new HashMap<>();
@@ -63,15 +74,41 @@ final class ErasedWords {
     List<JournalEntry> gone = journal.stream().map(entry -> only(entry, erased::contains)).toList();
     List<JournalEntry> left =
         journal.stream().map(entry -> only(entry, value -> !erased.contains(value))).toList();
-    before = cases.identifiersIn(row, journal).ofPeople(row.reference());
+    before =
+        cases
+            .identifiersIn(row, journal)
+            .ofPeople(row.reference())
+            .restricting(RestrictedWords.NONE);
     after =
         cases
             .identifiersIn(row, left)
             .ofPeople(row.reference())
-            .withoutNames(cases.identifiersIn(row, gone));
+            .withoutNames(cases.identifiersIn(row, gone))
+            .restricting(RestrictedWords.NONE);
+    Set<ProtectionEvent.AnswerKey> answers =
+        erased.stream()
+            .map(value -> new ProtectionEvent.AnswerKey(value.place(), value.field()))
+            .collect(Collectors.toSet());
+    restricted = RestrictedContent.in(journal).lostWith(answers::contains);
+    warnings = RestrictedWords.of(warningsIn(gone), List.of(new WordIndex(warningsIn(left))));
     searchBefore = new IdentifierSearch(before);
     searchAfter = new IdentifierSearch(after);
     gone.forEach(this::remember);
+  }
+
+  private static String warningsIn(List<JournalEntry> entries) {
+    return entries.stream()
+        .map(JournalEntry::event)
+        .filter(ContactEvent.ContactDetailsRecorded.class::isInstance)
+        .flatMap(event -> Stream.ofNullable(event.answers().get(ContactFields.SAFETY_WARNING)))
+        .map(Value::open)
+        .filter(Value.Text.class::isInstance)
+        .map(Value::displayText)
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String withoutWarnings(String text) {
+    return warnings.replaceIn(text, passage -> Value.Erased.MARKER);
   }
 
   /** Returns the entry with only those of its personal values. */
@@ -133,6 +170,7 @@ final class ErasedWords {
         traits.mayQuote() || traits.reach().leavesCase()
             ? withoutQuotations(text, event.getClass())
             : text;
+    rest = withoutWarnings(rest);
     return hasDetails() ? withoutDetails(rest, traits.reach().leavesCase()) : rest;
   }
 
@@ -141,6 +179,20 @@ final class ErasedWords {
    */
   String inOtherText(String text) {
     return isInOtherText(text) ? withoutDetails(text, true) : text;
+  }
+
+  /** Redacts unsent work on this case. */
+  String inDraft(String text) {
+    String rest = withoutWarnings(withoutRestricted(text));
+    return hasDetails() ? withoutDetails(rest, false) : rest;
+  }
+
+  /**
+   * A quotation outside the case's journal has no record to protect it, so it is erased with its
+   * source.
+   */
+  String withoutRestricted(String text) {
+    return restricted.replaceIn(text, passage -> Value.Erased.MARKER);
   }
 
   private String withoutDetails(String text, boolean misspeltToo) {
@@ -195,13 +247,20 @@ final class ErasedWords {
     return rest;
   }
 
+  /** An erased name is not kept as a misspelling of someone else's, such as a twin's. */
+  private static boolean explains(Hit kept, Hit found) {
+    return kept.covers(found)
+        && (kept.kind() != IdentifierKind.SIMILAR_NAME
+            || found.kind() == IdentifierKind.SIMILAR_NAME);
+  }
+
   private static String replace(String text, List<Hit> hits, List<Hit> remaining) {
     StringBuilder result = new StringBuilder();
     int from = 0;
     for (Hit hit :
         Hit.withoutOverlaps(
             hits.stream()
-                .filter(found -> remaining.stream().noneMatch(kept -> kept.covers(found)))
+                .filter(found -> remaining.stream().noneMatch(kept -> explains(kept, found)))
                 .toList())) {
       result.append(text, from, hit.start()).append(Value.Erased.MARKER);
       from = hit.end();

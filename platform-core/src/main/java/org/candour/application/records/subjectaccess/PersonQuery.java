@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.application.common.identifiers.WordIndex;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.matching.WordIndex;
 
 /** The person to search for. A text matches if it has any of the names, or the date of birth. */
 public final class PersonQuery {
@@ -82,6 +82,24 @@ public final class PersonQuery {
   String describe() {
     return String.join("; ", typedNames)
         + born.map(date -> "; born " + LondonTime.format(date)).orElse("");
+  }
+
+  boolean hasName(String name) {
+    return names.stream().anyMatch(PersonName.of(name)::isSameAs);
+  }
+
+  /** Returns the one person with this name and date of birth, unless they have a namesake. */
+  Optional<RecordedPerson> identify(List<RecordedPerson> people) {
+    List<RecordedPerson> named =
+        people.stream()
+            .filter(person -> person.identity().names().stream().anyMatch(this::hasName))
+            .toList();
+    return named.stream()
+        .findFirst()
+        .filter(
+            person ->
+                named.size() == 1
+                    && person.identity().born().flatMap(this::findDateOfBirth).isPresent());
   }
 
   boolean matches(String text) {

@@ -58,16 +58,11 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
     return entry.entry();
   }
 
-  /**
-   * Returns the correctable fields. An attachment has none: it is withdrawn or superseded by a new
-   * version.
-   */
+  /** Returns the answers that can be corrected. */
   private List<Field> fields() {
-    return originalEntry().event().attachedFile().isPresent()
-        ? List.of()
-        : Stream.concat(view.formatter().fields(originalEntry()).stream(), missingFields())
-            .filter(field -> !isLong(answer(field)))
-            .toList();
+    return Stream.concat(view.formatter().fields(originalEntry()).stream(), missingFields())
+        .filter(field -> entry.mayChange(field) && !isLong(answer(field)))
+        .toList();
   }
 
   /** Returns the required answers that an older API client left out. */
@@ -109,7 +104,9 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   /** Returns the choice of what to correct. */
   Control<String> selection() {
     List<String> correctable = new ArrayList<>(fields().stream().map(Field::id).toList());
-    correctable.add(Corrected.HAPPENED);
+    if (entry.mayChangeTime()) {
+      correctable.add(Corrected.HAPPENED);
+    }
     if (entry.mayBeWithdrawn()) {
       correctable.add(Corrected.WITHDRAWN);
     }
@@ -174,17 +171,21 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   /** Returns the form for the selected field, prefilled with its current answer. */
   CorrectionForm prefilled() {
     FormData current =
-        FormPrefill.with(VALUE, field().stream().toList(), entry.corrected().answers());
+        field()
+            .flatMap(this::chronology)
+            .map(chronology -> chronology.prefill(VALUE))
+            .orElseGet(
+                () ->
+                    FormPrefill.with(
+                        VALUE, field().stream().toList(), entry.corrected().answers()));
     return new CorrectionForm(view, entry, current.with("field", selectedField()));
   }
 
   private List<Pick> picks() {
     List<Pick> picks = new ArrayList<>();
-    if (entry.mayChangeAnswers()) {
-      fields()
-          .forEach(
-              f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
-    }
+
+    fields()
+        .forEach(f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
     if (entry.mayChangeTime()) {
       picks.add(pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().when()));
     }
@@ -203,7 +204,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   }
 
   private Question question(Field field, List<FieldError> errors) {
-    return Question.of(VALUE + field.id(), field, Optional.empty(), true, formData, errors)
+    Field asked = chronology(field).map(ChronologyCorrection::asked).orElse(field);
+    return Question.of(VALUE + field.id(), asked, Optional.empty(), true, formData, errors)
         .asRequired();
   }
 
@@ -229,7 +231,13 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   }
 
   private FormAnswers answers(Field field) {
-    return FormAnswers.read(VALUE, List.of(field), formData);
+    return chronology(field)
+        .map(chronology -> chronology.read(VALUE, formData))
+        .orElseGet(() -> FormAnswers.read(VALUE, List.of(field), formData));
+  }
+
+  private Optional<ChronologyCorrection> chronology(Field field) {
+    return ChronologyCorrection.of(field, answer(field), view.seenSubjects());
   }
 
   /** Checks that the new value is valid and then, if all else is, that it is a plausible change. */

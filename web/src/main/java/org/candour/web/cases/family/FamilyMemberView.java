@@ -4,12 +4,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
+import org.candour.engine.validation.Journal;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -19,7 +25,6 @@ import org.candour.web.common.form.AnswerLine;
  * @param age their age; empty if it is not known or they have died
  * @param summary their relationship and circumstances in one line
  * @param born text such as "born 2 June 1999"; empty if it is not known
- * @param furtherSubject whether they are a relative who is also a subject
  * @param details everything known about them, with labels
  * @param url the URL of the form that changes them
  */
@@ -32,8 +37,9 @@ public record FamilyMemberView(
     String otherNames,
     String address,
     boolean subject,
-    boolean furtherSubject,
+    boolean removable,
     boolean doNotContact,
+    boolean safetyWarning,
     List<AnswerLine> details,
     String url) {
   /** Builds the view of a member, with the details that the user can see. */
@@ -58,19 +64,34 @@ public record FamilyMemberView(
         born,
         member.otherNames().orElse(""),
         member.address().orElse(""),
-        member.isSubject(),
-        family.furtherSubjects().containsKey(member.id()),
+        family.isAnySubject(member),
+        family.canRemove(member),
         member.doNotContact(),
+        hasSafetyWarning(view, member),
         details(family, member),
         FamilyPage.url(view) + Urls.of("members", member.id()));
+  }
+
+  /** Only those who handle family contact have the entries that hold one. */
+  private static boolean hasSafetyWarning(CaseView view, FamilyMember member) {
+    return Journal.of(view.history())
+        .active(ContactEvent.ContactDetailsRecorded.class)
+        .filter(recorded -> recorded.member().equals(member.id()))
+        .flatMap(
+            recorded -> Stream.ofNullable(recorded.answers().get(ContactFields.SAFETY_WARNING)))
+        .reduce((earlier, later) -> later)
+        .filter(value -> value.open() instanceof Value.Text text && !text.text().isBlank())
+        .isPresent();
   }
 
   private static List<AnswerLine> details(Family family, FamilyMember member) {
     Map<String, Optional<String>> lines = new LinkedHashMap<>();
     lines.put(
         "Relationship",
-        Optional.of(String.join(". ", family.relationshipsOf(member)))
-            .filter(text -> !text.isEmpty()));
+        family.isAnySubject(member)
+            ? new Relatives(family).tiesOf(member).map(Sentence::capitalise)
+            : Optional.of(String.join(". ", family.relationshipsOf(member)))
+                .filter(text -> !text.isEmpty()));
     lines.put("Also known as", member.otherNames());
     lines.put(
         member.isUnborn() ? "Due date" : "Date of birth", member.born().map(Value::displayText));

@@ -26,6 +26,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.AgencyRequestCard;
@@ -116,10 +117,15 @@ public record LimitedCasePage(
     if (requests.isEmpty()) {
       return subjectName(view).orElse(view.title());
     }
+    Relatives relatives = new Relatives(view.family());
+    boolean unrelated =
+        view.family().subjects().size() > 1
+            && view.family().subjects().stream()
+                .anyMatch(subject -> relatives.subjectsOf(subject).isEmpty());
     String family =
-        view.family().relatives().stream().allMatch(view.family()::isAnySubject)
+        view.family().nonSubjects().isEmpty()
             ? ""
-            : " and their family";
+            : " and their " + (unrelated ? "families" : "family");
     return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
   }
 
@@ -129,9 +135,7 @@ public record LimitedCasePage(
     List<Person> adults = new ArrayList<>();
     SubjectView.all(view).forEach(each -> subject(each, view).ifPresent(people::add));
     for (FamilyMember member : view.family().householdFirst()) {
-      if (view.family().isAnySubject(member)) {
-        continue;
-      }
+
       List<Person> group = isChild(member, today) ? people : adults;
       group.add(person(member, view.family()));
     }
@@ -153,7 +157,8 @@ public record LimitedCasePage(
     boolean several = view.family().subjects().size() > 1;
     String role =
         several
-            ? "A subject of the review" + each.harm().map(". "::concat).orElse("")
+            ? "A subject of the review"
+                + each.harm().filter(harm -> !each.member().hasDied()).map(". "::concat).orElse("")
             : "The subject of the review";
     String otherNames =
         subject.names().stream()
@@ -165,7 +170,11 @@ public record LimitedCasePage(
     return subject.names().stream()
         .findFirst()
         .or(() -> Optional.of(each.name()).filter(name -> several))
-        .map(name -> new Person(name, born, role + otherNames + address));
+        .map(name -> new Person(name, born, role + death(each.member()) + otherNames + address));
+  }
+
+  private static String death(FamilyMember member) {
+    return member.hasDied() ? ". Has died" : "";
   }
 
   private static boolean isChild(FamilyMember member, LocalDate today) {
@@ -185,14 +194,29 @@ public record LimitedCasePage(
             .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
             .orElse(""),
         family.relationshipOf(member)
+            + death(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")
             + member.address().map(address -> ". " + address).orElse(""));
   }
 
   /** Omits the names and date of birth, which the page already shows. */
   private static List<AnswerLine> details(CaseView view) {
-    CaseSubject subject = CaseSubject.firstOf(view.assessment().facts());
-    return KnownFactsPage.of(view).facts().stream()
+    KnownFactsPage known = KnownFactsPage.of(view);
+    if (!known.subjects().isEmpty()) {
+      return Stream.concat(
+              known.facts().stream(),
+              known.subjects().stream()
+                  .flatMap(
+                      person ->
+                          person.facts().stream()
+                              .map(
+                                  line ->
+                                      new AnswerLine(
+                                          person.name() + ": " + line.label(), line.answer()))))
+          .toList();
+    }
+    CaseSubject subject = CaseSubject.of(view.assessment().facts());
+    return known.facts().stream()
         .filter(
             line ->
                 subject.names().isEmpty()

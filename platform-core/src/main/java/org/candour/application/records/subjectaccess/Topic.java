@@ -1,0 +1,68 @@
+package org.candour.application.records.subjectaccess;
+
+/**
+ * Something that the redacted copy leaves out, or includes, as a whole.
+ *
+ * @param key unique within its record
+ * @param logged what the access log calls it, with no personal text
+ * @param description what the business unit is told
+ */
+record Topic(Kind kind, String key, String logged, String description) {
+  enum Kind {
+    PERSON,
+    /** Details of someone whom the record does not identify. */
+    UNATTRIBUTED,
+    WARNING,
+    /** Where a person can be found, in a case with a safety warning. */
+    WHEREABOUTS,
+    RESTRICTED
+  }
+
+  static Topic warning(String key, String label, String where) {
+    return new Topic(
+        Kind.WARNING,
+        "warning-" + key,
+        "safety information in " + where,
+        "Safety information in " + where + ": " + label);
+  }
+
+  static Topic whereabouts(RecordedPerson person) {
+    return new Topic(
+        Kind.WHEREABOUTS,
+        whereaboutsKey(person.id()),
+        "the address and contact details of the " + person.role(),
+        "Address and contact details of "
+            + person.description()
+            + ". This case has a safety warning, so these could put someone in danger");
+  }
+
+  private static String whereaboutsKey(String person) {
+    return "whereabouts-" + person;
+  }
+
+  /** Whether it is a person's own details. */
+  boolean belongsTo(String person) {
+    return (kind == Kind.PERSON && key.equals(person))
+        || (kind == Kind.WHEREABOUTS && key.equals(whereaboutsKey(person)));
+  }
+
+  static Topic restricted(long entry) {
+    return new Topic(
+        Kind.RESTRICTED,
+        "restricted-" + entry,
+        "restricted information in entry " + entry,
+        "Restricted information in entry " + entry);
+  }
+
+  static Topic unattributed(String key, String label) {
+    return new Topic(
+        Kind.UNATTRIBUTED,
+        "question-" + key,
+        "answers to “" + label + "”",
+        "Answers that may be about someone else: " + label);
+  }
+
+  String idIn(RecordId record) {
+    return record.text() + "/" + key;
+  }
+}
