@@ -146,6 +146,11 @@ public record Caller(
     return inBusinessUnit;
   }
 
+  /** Whether they get the task that follows a restore. */
+  public boolean canRepeatLostWork() {
+    return inBusinessUnit();
+  }
+
   /** Whether the user runs cases and the partnership is open. */
   public boolean canChangeCases() {
     return canManageCases() && !closed;

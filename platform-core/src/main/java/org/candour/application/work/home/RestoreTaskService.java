@@ -20,7 +20,7 @@ public record RestoreTaskService(CommandRunner runner, QueryRunner queries) {
   public record RestoreTask(LostPeriod period, List<LostPeriod.Item> items) {}
 
   static List<LostPeriod> open(RequestContext request) {
-    return request.caller().inBusinessUnit()
+    return request.caller().canRepeatLostWork()
         ? periods(request).open(request.partnership())
         : List.of();
   }

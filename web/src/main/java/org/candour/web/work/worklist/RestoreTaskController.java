@@ -49,7 +49,7 @@ public class RestoreTaskController extends AbstractController {
 
   /** Goes to Home if the task is not open, because a colleague may have completed it. */
   private Response withForm(String restore, Function<FormFlow, Response> action) {
-    require(caller().inBusinessUnit());
+    require(caller().canRepeatLostWork());
     Page layout = Page.of(caller(), MenuSection.WORK, "Repeat lost work");
     return restoreTaskService
         .view(user(), restore)
