@@ -149,7 +149,7 @@ class DecisionWithoutMeetingTest {
 
   private TenantUser member(String seat) {
     return world.cast().everyone().stream()
-        .filter(person -> person.value().startsWith(seat + "-"))
+        .filter(person -> person.value().endsWith("-" + seat))
         .map(world.cast()::user)
         .findFirst()
         .orElseThrow();
