@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 final class UniqueWords {
   private static final Pattern WORD = Pattern.compile("Zq[a-z]{4}x");
 
+  /** An export's signatures and salts are random letters, which now and then spell a word. */
+  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{22,}");
+
   private int issued;
 
   String next() {
@@ -21,7 +24,7 @@ final class UniqueWords {
   }
 
   static SortedSet<String> in(String text) {
-    return WORD.matcher(text)
+    return WORD.matcher(BASE64.matcher(text).replaceAll(" "))
         .results()
         .map(MatchResult::group)
         .collect(Collectors.toCollection(TreeSet::new));
