@@ -1,5 +1,7 @@
 package org.candour.deploy.admin;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,9 +23,11 @@ import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
+import org.candour.domain.framework.Framework;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.StandaloneStoreFactory;
+import org.candour.proof.ByteString;
 import org.candour.proof.TreeHeadDirectory;
 
 /**
@@ -32,7 +36,17 @@ import org.candour.proof.TreeHeadDirectory;
  */
 public record InstallationFixture(DataDirectory home, TestDatabase database, CloseableStore store)
     implements AutoCloseable {
-  public static final YamlPolicyTexts TEXTS = new YamlPolicyTexts();
+  /** Parses a published text once, as a node does, although tests make their services afresh. */
+  public static final YamlPolicyTexts TEXTS =
+      new YamlPolicyTexts() {
+        private final Cache<ByteString, Framework> parsed =
+            Caffeine.newBuilder().maximumSize(60).build();
+
+        @Override
+        public Framework published(ByteString text) {
+          return parsed.get(text, super::published);
+        }
+      };
 
   /** Creates one without data on the database server that the tests share. */
   public static InstallationFixture create() throws Exception {
