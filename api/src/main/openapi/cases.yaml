@@ -47,7 +47,7 @@ paths:
           in: query
           description: Only cases whose reference starts with this text.
           schema: { type: string, default: "" }
-        - { name: status, in: query, description: "Only cases with this status: open, concluded or opened-by-mistake.", schema: { type: string, default: "" } }
+        - { name: status, in: query, description: "Only cases with this status: open, concluded, passed-on (to another area) or opened-by-mistake.", schema: { type: string, default: "" } }
         - name: type
           in: query
           description: >-
@@ -317,7 +317,7 @@ paths:
       parameters:
         - name: show
           in: query
-          description: "`due` and `held` list declined referrals that are due for disposal or under a legal hold."
+          description: "`due` and `held` list referrals that are due for disposal or under a legal hold."
           schema: { type: string, enum: [waiting, accepted, declined, due, held], default: waiting }
         - $ref: "#/components/parameters/page"
       responses:
@@ -358,7 +358,8 @@ paths:
       tags: [cases]
       summary: Get a public referral
       description: >
-        Recorded in the access log. The scrutineer gets the answers of a declined referral only. An accepted referral's are in its case.
+        Recorded in the access log. The scrutineer gets the answers of a declined referral, and of one that is closed to the whole business unit.
+        It is not found for anyone with a conflict of interest in it, or in a case about the same people. An accepted referral's are in its case.
       responses:
         "200":
           description: The referral.
@@ -370,7 +371,8 @@ paths:
       tags: [cases]
       summary: Accept, decline, hold or erase a public referral
       description: >
-        Business unit only. A new case is dated when the referral was received. Only a declined referral can be held or erased.
+        Business unit only, but a scrutineer can declare their own conflict. A new case is dated when the referral was received, and gets its
+        conflicts and legal hold. Only a declined referral can be erased, and whoever declined it must wait until its retention period ends.
         Maximum body size: 128 KB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
@@ -728,6 +730,22 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Challenges" }
+  /partnerships/{partnership}/cases/{reference}/referrals:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listCaseReferrals
+      tags: [cases]
+      summary: List the referrals of a case
+      description: >
+        Those that opened a review and those that were added later, with the answers that the caller may see.
+      responses:
+        "200":
+          description: The referrals, in the order they joined the case.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseReferrals" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1873,7 +1891,12 @@ components:
       x-record: org.candour.api.cases.CaseSearchResponse
       properties:
         meetings: { description: Meetings whose general notes or file names match. }
+        referrals: { description: "Waiting and declined public referrals that match, if you may read them. They are not cases." }
         notSearched: { description: "A description of what the search excludes. Empty for a look-up by reference." }
+    FoundReferral:
+      x-record: org.candour.application.work.search.SearchResults$ReferralMatch
+      properties:
+        declined: { description: Whether it was declined. Otherwise it is waiting. }
     SearchPaging:
       x-record: org.candour.api.cases.CaseSearchResponse$Paging
       description: Absent when all results are returned at once.
@@ -1889,7 +1912,7 @@ components:
     CaseRow:
       x-record: org.candour.api.cases.CaseListResponse$Row
       properties:
-        status: { description: "open, concluded or opened-by-mistake." }
+        status: { description: "open, concluded, passed-on (to another area) or opened-by-mistake." }
         reviews: { description: The reviews whose progress the caller may see. }
     ReviewSummary:
       x-record: org.candour.api.cases.ReviewProgressResponse
@@ -2002,23 +2025,57 @@ components:
       required: [do]
       additionalProperties: false
       properties:
-        do: { type: string, enum: [accept, add-to-case, decline, place-hold, lift-hold, erase] }
+        do: { type: string, enum: [accept, accept-led-elsewhere, add-to-case, decline, declare-conflict, end-conflict, place-hold, lift-hold, erase] }
+        person: { type: string, maxLength: 200, description: "For `declare-conflict` and `end-conflict`: the id of the person." }
         agency: { type: string, maxLength: 200, description: "For `accept`: replaces the agency that the referrer gave." }
         unlisted: { type: boolean, description: "For `accept`: records the referrer under no agency." }
         why: { type: string, maxLength: 20000, description: "For `accept`: the reason for departing from a rule." }
+        type: { type: string, maxLength: 200, description: "For `accept-led-elsewhere`: a type of review that another area leads." }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
         case: { type: string, maxLength: 200, description: "For `add-to-case`: the case reference." }
+        people:
+          type: array
+          description: "For `add-to-case`. Anyone who is not listed stays in the referral and is left out of the family."
+          items:
+            type: object
+            required: [person, as]
+            additionalProperties: false
+            properties:
+              person: { type: string, maxLength: 200, description: "`person-0` is the person referred, and `person-1` is under the heading Person 1." }
+              as: { type: string, enum: [existing, relative, subject, left-out] }
+              member: { type: string, maxLength: 200, description: "For `existing`: their id in the family. For someone new: whose relative they are, if not as the referral says." }
+              relationship: { type: string, maxLength: 200, description: "For someone new: replaces the relationship that the referrer gave." }
+        warnings:
+          type: array
+          description: "For `add-to-case`. Earlier warnings stay in place."
+          items:
+            type: object
+            required: [person]
+            additionalProperties: false
+            properties:
+              person: { type: string, maxLength: 200, description: "An id in the family, or one from `people`." }
+              doNotContact: { type: boolean }
+              safetyWarning: { type: string, maxLength: 20000 }
         reason: { type: string, maxLength: 20000, description: "Required to decline, to erase, and to place or lift a hold." }
         confirm: { type: string, enum: [cannot be undone], description: "Required for `erase`." }
     PublicReferralReceipt:
       x-record: org.candour.api.cases.referral.PublicReferralFormResource$ReceiptResponse
     PublicReferral:
       x-record: org.candour.api.cases.referral.PublicReferralResponse
+      properties:
+        warnings: { description: "The policy's warnings, while the caller can accept it. They do not prevent acceptance." }
+        namedMembers: { description: "The ids of the members whom it seems to name, and for whom no conflict is recorded." }
+        conflicts: { description: The ids of the members whose conflict of interest is recorded on the referral itself. }
     PublicReferrals:
       x-record: org.candour.api.cases.referral.PublicReferralResponse$Listed
     PublicReferralSummary:
       x-record: org.candour.api.cases.referral.PublicReferralResponse$Summary
     PublicReferralAnswer:
       x-record: org.candour.api.cases.referral.PublicReferralResponse$SentAnswer
+    CaseReferrals:
+      x-record: org.candour.api.cases.referral.CaseReferralsResource$Listed
+    CaseReferral:
+      x-record: org.candour.api.cases.referral.CaseReferralsResource$Item
     PublicReferralFile:
       x-record: org.candour.api.cases.referral.PublicReferralResponse$SentFile
     Referral:
@@ -2084,6 +2141,7 @@ components:
         - $ref: "#/components/schemas/Agree"
         - $ref: "#/components/schemas/AnswerRecord"
         - $ref: "#/components/schemas/SetAside"
+        - $ref: "#/components/schemas/PassToArea"
         - $ref: "#/components/schemas/Correct"
         - $ref: "#/components/schemas/Erase"
       discriminator:
@@ -2130,6 +2188,7 @@ components:
           agree: "#/components/schemas/Agree"
           answer-record: "#/components/schemas/AnswerRecord"
           set-aside: "#/components/schemas/SetAside"
+          pass-to-area: "#/components/schemas/PassToArea"
           correct: "#/components/schemas/Correct"
           erase: "#/components/schemas/Erase"
     OpenReview:
@@ -2794,6 +2853,19 @@ components:
             place: { type: integer, format: int64, minimum: 1, description: The sequence number of the entry that is based on the meeting. }
             answer: { type: string, enum: [right, confirmed, not-there, voted-otherwise] }
             text: { type: string, maxLength: 20000 }
+    PassToArea:
+      description: |
+        Closes a case that another area has agreed to lead. Its steps close, its actions continue, and it is counted
+        apart from referrals. Nothing is sent to that area. Business unit only. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, area, agreed]
+          properties:
+            do: { type: string, enum: [pass-to-area] }
+            area: { type: string, maxLength: 200, description: The name of the other area. }
+            theirReference: { type: string, maxLength: 200, description: The reference that it gave the case. }
+            agreed: { $ref: "#/components/schemas/GivenDay", description: "The day on which it agreed, from the referral to today." }
     SetAside:
       description: |
         Marks the case as opened by mistake or as a duplicate. It stays in the audit trail, has no further tasks and

@@ -654,6 +654,9 @@ components:
             - scrutiny-report-submitted
             - diary-entry-added
             - diary-entry-removed
+            - referral-added
+            - person-referred
+            - facts-referred
             - case-note-added
             - matches-confirmed
             - protections-recorded
@@ -705,6 +708,7 @@ components:
             - record-answered
             - sitting-called-off
             - case-set-aside
+            - case-passed-on
             - goes-by-version
             - file-attached
             - takes-part
@@ -760,8 +764,10 @@ components:
             - how-to-reach
             - sessions-ended
             - privacy-notice-saved
+            - public-referral-redacted
             - referral-form-switched
             - public-referral-handled
+            - referral-conflict-recorded
             - appointed
             - appointment-ended
             - sample-drawn

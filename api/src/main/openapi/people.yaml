@@ -447,7 +447,7 @@ components:
       additionalProperties: false
       properties:
         do: { type: string, enum: [add-organisation] }
-        agency: { type: string, maxLength: 200, description: The framework's agency that it comes under. }
+        agency: { type: string, maxLength: 200, description: "The framework's agency that it comes under. Empty for none." }
         name: { type: string, maxLength: 120 }
         location: { type: string, maxLength: 60, description: "A town or postcode, required if another has the same name." }
         mailbox: { type: string, maxLength: 200, description: The team mailbox. }
@@ -461,7 +461,7 @@ components:
       properties:
         do: { type: string, enum: [change-organisation] }
         organisation: { type: string, maxLength: 200, description: The organisation's id. }
-        agency: { type: string, maxLength: 200, description: The framework's agency that it comes under. }
+        agency: { type: string, maxLength: 200, description: "The framework's agency that it comes under. Empty for none." }
         name: { type: string, maxLength: 120 }
         location: { type: string, maxLength: 60, description: "A town or postcode, required if another has the same name." }
         mailbox: { type: string, maxLength: 200, description: The team mailbox. }
@@ -484,6 +484,10 @@ components:
       x-record: org.candour.api.people.organisations.OrganisationResponse
       properties:
         displayName: { description: The name with the location. }
+        agency: { description: The agency that it comes under. Empty for none. }
+    OrganisationReferrer:
+      x-record: org.candour.api.people.organisations.OrganisationResponse$ReferrerResponse
+      description: Who referred for it through the public form. The details are unconfirmed and grant no access.
     OrganisationContact:
       x-record: org.candour.api.people.organisations.OrganisationResponse$ContactResponse
       properties:

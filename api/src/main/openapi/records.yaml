@@ -577,7 +577,7 @@ components:
         held: { description: "All records on legal hold, whether or not they are due for disposal." }
     KeptRecord:
       x-record: org.candour.api.records.retention.RetentionResponse$RetainedRecordResponse
-      description: A case (with `reference`), a meeting (with `body` and `meeting`) or a `person`.
+      description: A case (with `reference`), a meeting (with `body` and `meeting`), a `person` or a public `referral`.
       properties:
         until: { description: "The last day of the retention period. Absent while the case is live or the person has not left, or if the policy sets no period." }
         counted: { description: "How that date is calculated, or why there is none." }
@@ -605,6 +605,7 @@ components:
       description: What an erasure changes besides the chosen items.
       properties:
         formDrafts: { description: "Private drafts of forms, saved as people typed." }
+        otherAreas: { description: "The areas that may hold their own copy of the case. Nothing is erased there, so tell them." }
         packFiles: { description: "Generated pack files that are deleted, and rebuilt on request." }
         savedForms: { description: "Forms saved after a session ended. They are encrypted, so all are deleted." }
     ErasedCopy:

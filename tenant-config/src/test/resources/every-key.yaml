@@ -192,6 +192,7 @@ reviews:
       little: { name: Little, rule: WS-A-01, strength: must meet, fact: cost, less than: 10 }
     referral:
       event: the referral came
+      warnings: [{ when: { fact: cost, less than: 5 }, advice: Ring the manager too., rule: WS-A-01 }]
       rule: WS-A-01
       by: [local-authority, manager]
       facts: [harmed, aware, born, place, cost, budget]

@@ -1,4 +1,4 @@
-# Referrals that wait in the demo, as the REST API takes them. Everyone named is fictional.
+# The demo's public referrals, as the REST API takes them. One with "add" joins the case about the same person. Everyone named is fictional.
 - partnership: dudley
   referral:
     type: safeguarding-adult-review
@@ -15,5 +15,30 @@
       lead-consulted-on: T-2
       authorised-by: safeguarding-lead
       authoriser: The home's safeguarding lead
+      care-needs: true
+      working-concern: true
+- partnership: dudley
+  add:
+    people:
+      - { person: person-0, as: existing, member: subject }
+      - { person: person-1, as: relative }
+    warnings:
+      - { person: person-1, doNotContact: true }
+  referral:
+    type: safeguarding-adult-review
+    agency: west-midlands-police
+    referrer: { name: Imogen Sallis, email: imogen.sallis@example.org, telephone: 01632 960 556 }
+    facts: { adult-name: Harold Nightingale, born: P81Y4M, incident-on: T-48, in-area: true, adult-died: true, adult-abuse: suspected, adult-abuse-serious: true }
+    relatives:
+      - details: { name: Desmond Nightingale, relationship: brother, household: false }
+    answers:
+      raised-by: professional
+      evidence: Money was taken from Harold's account while he was refusing care. Do not approach his brother.
+      present-safety: No one else is thought to be at risk.
+      parallel-proceedings: We are investigating theft.
+      lead-consulted: The force's safeguarding lead
+      lead-consulted-on: T-2
+      authorised-by: safeguarding-lead
+      authoriser: The force's safeguarding lead
       care-needs: true
       working-concern: true

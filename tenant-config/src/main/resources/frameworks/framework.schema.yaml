@@ -80,7 +80,7 @@ x-key-groups:
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
   # The previous release cannot parse a policy that has one, as a key or as a value.
-  unreleased: [means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
+  unreleased: [warnings, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
@@ -678,7 +678,7 @@ $defs:
           reasons for the decision, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
-          reference number of someone in the case, name of a school or care setting, something else]
+          reference number of someone in the case, name of a school or care setting, name of another area, something else]
         examples: [name of someone in the case]
       personal:
         title: Is the answer personal data that may need to be erased?
@@ -793,7 +793,7 @@ $defs:
           reasons for the decision, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
-          reference number of someone in the case, name of a school or care setting, something else]
+          reference number of someone in the case, name of a school or care setting, name of another area, something else]
         examples: [name of someone in the case]
       personal:
         title: Is the answer personal data that may need to be erased?
@@ -2914,9 +2914,10 @@ $defs:
         title: Category, for comparison with other partnerships
         x-names: [concepts]
         x-options: [rapid review, statutory review, adult review, domestic abuse death review, child death review, learning
-            review, notice of a death, audit, escalation, report, risk, other]
+            review, review led by another area, notice of a death, audit, escalation, report, risk, other]
         x-first: true
         x-words: true
+        x-hint: A review led by another area counts as a contribution, not as one of your referrals.
         description: Its category in terms that all partnerships share.
         $ref: '#/$defs/text'
         examples: [rapid review]
@@ -3111,7 +3112,36 @@ $defs:
         description: The rule that asks for a reason.
         $ref: '#/$defs/text'
         examples: [XX-F-02]
+      warnings:
+        title: Warnings
+        description: Advice for some cases, shown before the referral is sent or accepted and kept in the history. It never refuses a referral.
+        type: array
+        items:
+          $ref: '#/$defs/referral warning'
+        examples: ['[{ when: { fact: died }, advice: Ring the business unit too., rule: XX-F-03 }]']
     required: [rule]
+    allOf:
+      - $ref: '#/$defs/rule keys'
+    unevaluatedProperties: false
+
+  referral warning:
+    title: A warning
+    description: Advice about a referral in some cases.
+    type: object
+    properties:
+      advice:
+        title: What does the warning say?
+        x-first: true
+        description: The words of the warning.
+        $ref: '#/$defs/text'
+        examples: [Ring the business unit too.]
+      when:
+        title: In which cases?
+        x-first: true
+        description: The cases in which it is given. The default is all.
+        $ref: '#/$defs/test of facts'
+        examples: ['{ fact: died }']
+    required: [advice, rule]
     allOf:
       - $ref: '#/$defs/rule keys'
     unevaluatedProperties: false

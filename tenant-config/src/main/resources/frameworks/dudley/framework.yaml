@@ -11,12 +11,17 @@ changes: >-
   Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
   Each agency's time for its scoping return counts from the request to that agency. The SAR Panel's six-week target is a date again.
   Those who decide on an adult's review can answer its criteria themselves.
+  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
+  These additions come from national guidance and suggested practice, not from the partnership's own documents.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
   Working Together: Working Together to Safeguard Children
+  Government guidance: Guidance on GOV.UK
+  Panel website: Website of the Child Safeguarding Practice Review Panel
+  Suggested practice: Practice suggested in Candour's help
 
-national documents: [Working Together]
+national documents: [Working Together, Government guidance, Panel website]
 national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
 
 calendar:
@@ -39,6 +44,7 @@ tags:
   safeguarding-partner: the safeguarding partners
   business-unit: the business unit
   independent-chair: the independent chair
+  outside-partnership: organisations outside the partnership
 
 agencies:
   dudley-council: { name: Dudley Metropolitan Borough Council, is: [local-authority, safeguarding-partner] }
@@ -52,6 +58,7 @@ agencies:
   housing: { name: Housing }
   voluntary-sector: { name: Voluntary sector }
   general-practice: { name: GP surgeries }
+  other-areas: { name: Other areas, is: outside-partnership }
 
 posts:
   business-manager: { name: DSPP Business Manager, is: business-unit }
@@ -91,6 +98,8 @@ facts:
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
   died: { name: The child died, takes: yes or no, means: whether the subject died, personal: no }
   seriously-harmed: { name: The child was seriously harmed, takes: yes or no, means: whether the subject was seriously harmed, personal: no }
+  place: { name: Where it happened, one of: { our-area: In Dudley, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, means: something else, personal: no }
+  normally-resident: { name: Normally lives in Dudley, takes: yes or no, means: something else about the subject, personal: no }
   looked-after: { name: The child was looked after, takes: yes or no, means: something else about the subject, personal: no }
   in-area: { name: The adult is in the Dudley area, takes: yes or no, means: something else, personal: no }
   adult-died: { name: The adult died, takes: yes or no, means: whether the subject died, personal: no }
@@ -327,7 +336,14 @@ reviews:
       says: Referrals are made to the Business Manager using the referral form.
       cites: Framework, Referral
       level: refuse
-      facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, looked-after]
+      facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, looked-after, place, normally-resident]
+      warnings:
+        - when: { fact: place, is: elsewhere-in-england }
+          advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
+          rule: NA-C-11
+          says: The area where the incident happened notifies the national Panel and leads the rapid review, working with the child's home area.
+          cites: Panel website, Questions and answers 2026
+          level: warn
       asks:
         why-refer: { name: Why should this case be considered for a review?, takes: text, rule: DU-F-02 }
         safeguarding-lead: { name: Who is your organisation's safeguarding lead?, takes: short text, means: something else, rule: DU-F-01 }
@@ -806,6 +822,25 @@ reviews:
             assumed: The 6 months run from the decision to hold the review.
             within: 6 months
             of: rapid-review
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: local-authority
+        guidance: ["Contact the safeguarding partners for the area where the child normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: NA-C-04
+        says: Where appropriate, the local authority tells the safeguarding partners of another area within 5 working days of becoming aware of the incident.
+        cites: Government guidance, Report a serious child safeguarding incident
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: NA-C-04 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: NA-C-04 }
+        within: 5 working days
+        closed office days count: yes
+        of: council-aware
     report:
       name: Rapid review report
       to: national-panel
@@ -909,7 +944,7 @@ reviews:
       says: Referrals are made by professionals. A member of the public should contact the worker involved in the person's care, who assesses the evidence and may refer on their behalf.
       cites: Framework, Referrals
       level: refuse
-      facts: [adult-name, born, incident-on, in-area, adult-died, adult-abuse, adult-abuse-serious]
+      facts: [adult-name, born, incident-on, in-area, adult-died, adult-abuse, adult-abuse-serious, normally-resident]
       asks:
         raised-by: { name: Who raised the case?, one of: { professional: A professional, member-of-public: "A member of the public, and I am referring on their behalf" }, personal: no, rule: DU-F-03 }
         evidence: { name: What evidence supports a review?, hint: "If a member of the public raised the case, include your assessment of their concerns.", takes: text, rule: DU-F-03 }
@@ -1675,6 +1710,23 @@ reviews:
         also carries: [DU-N-05]
         tells: learning-group
         set by case: The framework does not set a deadline.
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: business-manager
+        guidance: ["Contact the Safeguarding Adults Board for the area where the adult normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: SP-G-02
+        says: When the person normally lives in another area, that area is told of the referral.
+        cites: Suggested practice, Cases that cross a boundary
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: SP-G-02 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: SP-G-02 }
+        set by case: No deadline is set.
 
   single-agency-review:
     name: Notice of a single-agency review
@@ -1699,6 +1751,93 @@ reviews:
         rule: DU-F-05
         tells: sar-panel
         set by case: The framework does not set a deadline.
+
+  led-elsewhere:
+    name: Review led by another area (child)
+    concept: review led by another area
+    rule: SP-G-01
+    says: When another area leads a review, we gather our agencies' returns, reply to that area and follow up our own actions.
+    cites: Suggested practice, Cases that cross a boundary
+    level: refuse
+    referral:
+      rule: SP-G-01
+      by: business-manager
+      facts: [child-name, born, incident-on, council-aware, abuse, died, place, looked-after]
+      warnings:
+        - when: { all of: [{ none of: [{ fact: place, is: elsewhere-in-england }] }, { born: born, on: incident-on, under age: 18, words: The person was a child }], if not known: yes }
+          advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.
+          rule: NA-C-11
+      asks:
+        lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
+        lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
+        reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+    stages: [Agency returns, Reply, Local actions]
+    steps:
+      local-returns:
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
+        who: each involved agency
+        guidance: ["Another area leads this review, and your return may be shared with it. Reply even if you hold no information."]
+        stage: Agency returns
+        rule: SP-G-01
+        answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+        by: { answer: reply-due }
+      reply-sent:
+        duty: Reply sent to the lead area
+        task: Send our reply to the lead area
+        done: Reply sent to the lead area
+        who: business-manager
+        guidance: ["Send it securely, then record it here. Candour does not send it for you."]
+        stage: Reply
+        clock: Reply due
+        rule: SP-G-01
+        by: { answer: reply-due }
+      local-actions: { duty: Local actions agreed, task: Agree our local actions, done: Local actions agreed, who: business-manager, stage: Local actions, after: [reply-sent], rule: SP-G-01, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ local-actions: agreed }], rule: SP-G-01, reports on actions: yes }
+
+  adult-led-elsewhere:
+    name: Review led by another area (adult)
+    concept: review led by another area
+    rule: SP-G-01
+    referral:
+      rule: SP-G-01
+      by: business-manager
+      facts: [adult-name, born, incident-on, adult-died]
+      asks:
+        lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
+        lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
+        reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+    stages: [Agency returns, Reply, Local actions]
+    steps:
+      local-returns:
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
+        who: each involved agency
+        guidance: ["Another area leads this review, and your return may be shared with it. Reply even if you hold no information."]
+        stage: Agency returns
+        rule: SP-G-01
+        answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+        by: { answer: reply-due }
+      reply-sent:
+        duty: Reply sent to the lead area
+        task: Send our reply to the lead area
+        done: Reply sent to the lead area
+        who: business-manager
+        guidance: ["Send it securely, then record it here. Candour does not send it for you."]
+        stage: Reply
+        clock: Reply due
+        rule: SP-G-01
+        by: { answer: reply-due }
+      local-actions: { duty: Local actions agreed, task: Agree our local actions, done: Local actions agreed, who: business-manager, stage: Local actions, after: [reply-sent], rule: SP-G-01, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ local-actions: agreed }], rule: SP-G-01, reports on actions: yes }
 
   case-file-audit:
     name: Multi-Agency Case File Audit

@@ -708,6 +708,8 @@ examples:
       - { name: By the schools, when: { at: 2026-06-25 10:00, by: schools, do: chronology, agency: schools }, then: { refused: [FM-K-16] } }
       - { name: By another agency on behalf of the police, when: { at: 2026-06-25 10:00, by: schools, do: chronology, agency: police }, then: { refused: [FM-K-16] } }
       - { name: A return on behalf of another agency, when: { at: 2026-06-25 10:00, by: police, do: returns, agency: housing, answer: staff }, then: { refused: [FM-K-15] } }
+      - { name: Every column is filled in, when: { at: 2026-06-25 10:00, by: police, do: chronology, agency: police, answers: { chronology: [{ day: 2026-01-12, time: "10:30", source: Call log, event: A call came in., meaning: An officer visited. }] } }, then: { steps: { chronology: waits } } }
+      - { name: An entry needs its event, when: { at: 2026-06-25 10:00, by: police, do: chronology, agency: police, answers: { chronology: [{ day: 2026-01-12, source: Call log }] } }, then: { refused: [input], says: Contact or event } }
 
   quick-nothing-held:
     name: No chronology is needed if every partner sends a nil return

@@ -829,6 +829,47 @@ examples:
       - { when: { do: recommendations-made, without: recommended-by }, then: { refused: [KE-H-09] } }
       - { when: { do: recommendations-made, without: recommended-outcome }, then: { refused: [KE-H-09] } }
 
+  incident-in-another-area:
+    name: A referral about a child harmed elsewhere in England is accepted with a warning
+    rules: [NA-C-11]
+    review: rapid-review
+    facts: { born: 2019-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, panel-notified: yes }
+    rows:
+      - { name: Elsewhere in England, facts: { place: elsewhere-in-england }, when: { at: 2026-09-07, by: county-council, refer: rapid-review }, then: { marked: { note: [NA-C-11] }, says: Review led by another area } }
+      - { name: A local child harmed here, facts: { place: our-area, normally-resident: yes }, when: { at: 2026-09-07, by: county-council, refer: rapid-review }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+      - { name: Neither question is answered, when: { at: 2026-09-07, by: county-council, refer: rapid-review }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+
+  child-from-another-area:
+    name: The home area of a child who lives elsewhere is told
+    rules: [NA-C-04]
+    review: rapid-review
+    facts: { born: 2019-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, panel-notified: yes, place: our-area, normally-resident: no }
+    given: [{ at: 2026-09-07, by: county-council, refer: rapid-review }]
+    rows:
+      - { then: { steps: { home-area-told: open }, due: { NA-C-04: 2026-09-11 } } }
+      - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
+      - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [NA-C-04] } } }
+
+  another-area-leads:
+    name: When another area leads, we gather returns, reply by its date and agree our own actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: partnership-manager, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [hospitals] }]
+    rows:
+      - { then: { due: { SP-G-01: 2026-09-18 }, steps: { local-returns: open, local-actions: waits } } }
+      - { when: { at: 2026-09-21, by: hospitals, do: local-returns, answer: nothing-held }, then: { marked: { late: [SP-G-01] } } }
+      - { name: An outstanding return does not hold up the reply, when: { do: reply-sent }, then: { steps: { local-actions: open } } }
+      - { when: { by: hospitals, do: reply-sent }, then: { refused: [SP-G-01] } }
+
+  death-in-care-elsewhere:
+    name: The death of a looked-after child is still notified when another area leads
+    rules: [SP-G-01]
+    review: led-elsewhere
+    facts: { born: 2012-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, died: yes, looked-after: yes, abuse: suspected, place: elsewhere-in-england }
+    rows:
+      - { when: { at: 2026-09-07, by: partnership-manager, refer: led-elsewhere }, then: { marked: { note: [] }, steps: { care-death-notice: open } } }
+      - { name: A death in our area gets a warning, facts: { place: our-area }, when: { at: 2026-09-07, by: partnership-manager, refer: led-elsewhere }, then: { marked: { note: [NA-C-11] } } }
+
 # Work outside individual reviews
 
   scrutiny-every-six-months:

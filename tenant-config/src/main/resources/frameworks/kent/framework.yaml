@@ -6,13 +6,18 @@ version: 6
 in force from: 2020-03-09
 changes: >-
   Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
-  Sending the papers asks whether the serious incident notification is in the pack. No deadline, decision or notice has changed.
+  Sending the papers asks whether the serious incident notification is in the pack. No existing deadline, decision or notice has changed.
+  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
+  These additions come from national guidance and suggested practice, not from the partnership's own documents.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
   Working Together: Working Together to Safeguard Children
+  Government guidance: Guidance on GOV.UK
+  Panel website: Website of the Child Safeguarding Practice Review Panel
+  Suggested practice: Practice suggested in Candour's help
 
-national documents: [Working Together]
+national documents: [Working Together, Government guidance, Panel website]
 national rules: [KE-E-01, KE-E-04, KE-E-05, KE-E-06, KE-F-01, KE-G-12, KE-H-01, KE-H-07, KE-K-05, KE-K-06, KE-L-12, KE-P-01, KE-P-02, KE-P-04, KE-R-01]
 
 calendar:
@@ -35,6 +40,7 @@ tags:
   safeguarding-partner: the safeguarding partners
   business-unit: the business unit
   scrutineer: the scrutineer
+  outside-partnership: organisations outside the partnership
 
 agencies:
   county-council: { name: Kent County Council, is: [local-authority, safeguarding-partner] }
@@ -48,6 +54,7 @@ agencies:
   probation: { name: Probation Service }
   youth-justice: { name: Youth justice services }
   general-practice: { name: GP surgeries }
+  other-areas: { name: Other areas, is: outside-partnership }
 
 posts:
   partnership-manager: { name: Partnership Team Manager, is: business-unit }
@@ -291,6 +298,13 @@ reviews:
       level: refuse
       by: [local-authority]
       facts: [child-name, born, incident-on, council-aware, panel-notified, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
+      warnings:
+        - when: { fact: place, is: elsewhere-in-england }
+          advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
+          rule: NA-C-11
+          says: The area where the incident happened notifies the national Panel and leads the rapid review, working with the child's home area.
+          cites: Panel website, Questions and answers 2026
+          level: warn
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview and starts the draft report.", takes: text, means: account of what happened }
         national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, means: something else, personal: no, rule: KE-F-02 }
@@ -1125,6 +1139,25 @@ reviews:
         assumed: The partners agree the wording to be shared. Case documents are not shared.
         tells: [the partners concerned, the family]
         set by case: The framework does not set a deadline.
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: local-authority
+        guidance: ["Contact the safeguarding partners for the area where the child normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: NA-C-04
+        says: Where appropriate, the local authority tells the safeguarding partners of another area within 5 working days of becoming aware of the incident.
+        cites: Government guidance, Report a serious child safeguarding incident
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: NA-C-04 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: NA-C-04 }
+        within: 5 working days
+        closed office days count: yes
+        of: council-aware
     report:
       name: Rapid review report
       to: national-panel
@@ -1593,6 +1626,53 @@ reviews:
         rule: KE-I-06
         tells: [the partners concerned, the family]
         set by case: The framework does not set a deadline.
+
+  led-elsewhere:
+    name: Review led by another area
+    concept: review led by another area
+    rule: SP-G-01
+    says: When another area leads a review, we gather our agencies' returns, reply to that area and follow up our own actions.
+    cites: Suggested practice, Cases that cross a boundary
+    level: refuse
+    referral:
+      rule: SP-G-01
+      by: partnership-manager
+      facts: [child-name, born, incident-on, died, place, looked-after]
+      warnings:
+        - when: { all of: [{ none of: [{ fact: place, is: elsewhere-in-england }] }, { born: born, on: incident-on, under age: 18, words: The person was a child }], if not known: yes }
+          advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.
+          rule: NA-C-11
+      asks:
+        lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
+        lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
+        reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+    stages: [Agency returns, Reply, Local actions]
+    steps:
+      local-returns:
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
+        who: each involved agency
+        guidance: ["Another area leads this review, and your return may be shared with it. Reply even if you hold no information."]
+        stage: Agency returns
+        rule: SP-G-01
+        answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+        by: { answer: reply-due }
+      reply-sent:
+        duty: Reply sent to the lead area
+        task: Send our reply to the lead area
+        done: Reply sent to the lead area
+        who: partnership-manager
+        guidance: ["Send it securely, then record it here. Candour does not send it for you."]
+        stage: Reply
+        clock: Reply due
+        rule: SP-G-01
+        by: { answer: reply-due }
+      local-actions: { duty: Local actions agreed, task: Agree our local actions, done: Local actions agreed, who: partnership-manager, stage: Local actions, after: [reply-sent], rule: SP-G-01, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: partnership-manager, after: [{ local-actions: agreed }], rule: SP-G-01, reports on actions: yes }
 
   partners-yearly-report:
     name: Safeguarding partners' yearly report

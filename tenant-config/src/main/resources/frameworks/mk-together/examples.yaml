@@ -75,6 +75,65 @@ examples:
     when: { at: 2026-03-18, endorse: scrutineer, outcome: challenges, without: challenge }
     then: { refused: [MK-I-07] }
 
+  incident-in-another-area:
+    name: A referral about a child harmed elsewhere in England is accepted with a warning
+    rules: [NA-C-11]
+    review: child-rapid-review
+    facts: { subject: child, council-aware: 2026-09-04 }
+    rows:
+      - { name: Elsewhere in England, facts: { place: elsewhere-in-england }, when: { at: 2026-09-07, by: mkcc, refer: child-rapid-review }, then: { marked: { note: [NA-C-11] }, says: Review led by another area } }
+      - { name: A local child harmed here, facts: { place: our-area, normally-resident: yes }, when: { at: 2026-09-07, by: mkcc, refer: child-rapid-review }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+      - { name: Neither question is answered, when: { at: 2026-09-07, by: mkcc, refer: child-rapid-review }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+
+  child-from-another-area:
+    name: The home area of a child who lives elsewhere is told
+    rules: [NA-C-04]
+    review: child-rapid-review
+    facts: { subject: child, council-aware: 2026-09-04, place: our-area, normally-resident: no }
+    given: [{ at: 2026-09-07, by: mkcc, refer: child-rapid-review }]
+    rows:
+      - { then: { steps: { home-area-told: open }, due: { NA-C-04: 2026-09-11 } } }
+      - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
+      - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [NA-C-04] } } }
+
+  adult-from-another-area:
+    name: The home area of an adult who lives elsewhere is told
+    rules: [SP-G-02]
+    review: adult-rapid-review
+    facts: { subject: adult }
+    rows:
+      - { facts: { normally-resident: no }, when: { at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, then: { steps: { home-area-told: open } } }
+      - { name: The question is not answered, when: { at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, then: { steps: { home-area-told: not asked } } }
+
+  another-area-leads:
+    name: When another area leads, we gather returns, reply by its date and agree our own actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: mk-together-team, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [mkuh] }]
+    rows:
+      - { then: { due: { SP-G-01: 2026-09-18 }, steps: { local-returns: open, local-actions: waits } } }
+      - { when: { at: 2026-09-21, by: mkuh, do: local-returns, answer: nothing-held }, then: { marked: { late: [SP-G-01] } } }
+      - { name: An outstanding return does not hold up the reply, when: { do: reply-sent }, then: { steps: { local-actions: open } } }
+      - { when: { by: mkuh, do: reply-sent }, then: { refused: [SP-G-01] } }
+
+  death-in-care-elsewhere:
+    name: The death of a looked-after child is still notified when another area leads
+    rules: [SP-G-01]
+    review: led-elsewhere
+    facts: { subject: child, born: 2012-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, died: yes, looked-after: yes, abuse: suspected, place: elsewhere-in-england }
+    rows:
+      - { when: { at: 2026-09-07, by: mk-together-team, refer: led-elsewhere }, then: { marked: { note: [] }, steps: { care-death-notice: open } } }
+
+  joint-adult-review:
+    name: A joint review skips the adult review's drafting, and keeps its sign-off and action plan
+    rules: [SP-G-03]
+    review: adult-rapid-review
+    facts: { subject: adult, died: yes, domestic-death: yes, threshold-disputed: no, other-threshold-disputed: no }
+    given: [{ at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, { at: 2026-09-21, reach: joint-sign-off }]
+    rows:
+      - { then: { steps: { reviewer: not asked, terms-drafted: not asked, draft-report: not asked, publication: not asked, joint-sign-off: open, action-plan: waits } } }
+      - { when: { reach: action-plan }, then: { steps: { joint-sign-off: met, action-plan: open } } }
+
 # Panels, groups and boards
 
   seats-of-the-partnership:

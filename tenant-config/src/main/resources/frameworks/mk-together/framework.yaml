@@ -1,4 +1,4 @@
-# MK Together's policy on reviews. Every rule cites its source in the partnership's own documents. "assumed" marks an
+# MK Together's policy on reviews. Every rule cites its source in the documents listed below. "assumed" marks an
 # interpretation that the partnership has not yet confirmed.
 
 partnership: mk-together
@@ -12,13 +12,20 @@ changes: >-
   The serious incident notification is one task, which can be dated before the referral.
   Those who decide on an adult's review can answer its criteria themselves.
   The Lead Safeguarding Partners need the scrutineer's view or attendance, or a reason, to settle a professional difference.
+  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
+  An adult's review can be held jointly with the domestic homicide review.
+  These additions come from national guidance and suggested practice, not from the partnership's own documents.
+  Whether the partners dispute a threshold is asked as a rapid review starts, not on its referral.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
   Handbook: MK Together Partnership Handbook, October 2024
   Thresholds: MK Together Collaborative Learning Threshold and Process Document
+  Government guidance: Guidance on GOV.UK
+  Panel website: Website of the Child Safeguarding Practice Review Panel
+  Suggested practice: Practice suggested in Candour's help
 
-national documents: [Domestic abuse guidance]
+national documents: [Domestic abuse guidance, Government guidance, Panel website]
 national rules: [MK-E-01, MK-E-02, MK-E-04, MK-E-05, MK-E-07, MK-F-01, MK-H-02, MK-H-06, MK-H-15, MK-K-01, MK-K-04, MK-K-05, MK-K-08, MK-K-09, MK-P-02]
 
 calendar:
@@ -44,6 +51,7 @@ tags:
   business-unit: the business unit
   scrutineer: the scrutineer
   rough-sleeping-lead: the named member for rough sleeping
+  outside-partnership: organisations outside the partnership
 
 agencies:
   mkcc: { name: Milton Keynes City Council, is: [local-authority, safeguarding-partner, responsible-authority] }
@@ -66,6 +74,7 @@ agencies:
   nhs-england: { name: NHS England }
   parish-councils: { name: Town and parish councils }
   childrens-homes: { name: Children's homes and fostering agencies }
+  other-areas: { name: Other areas, is: outside-partnership }
 
 posts:
   mk-together-team: { name: MK Together Team, is: business-unit }
@@ -888,7 +897,14 @@ reviews:
       cites: Thresholds, Escalation of disagreement
       level: refuse
       assumed: Any agency may refer a case, and the panel then considers the threshold. Only the council can submit the formal notification.
-      facts: [subject-name, subject, born, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death, threshold-disputed, other-threshold-disputed]
+      facts: [subject-name, subject, born, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death]
+      warnings:
+        - when: { fact: place, is: elsewhere-in-england }
+          advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
+          rule: NA-C-11
+          says: The area where the incident happened notifies the national Panel and leads the rapid review, working with the child's home area.
+          cites: Panel website, Questions and answers 2026
+          level: warn
       reason: MK-F-10
       asks:
         reason:
@@ -959,6 +975,8 @@ reviews:
             says: The panel is responsible for agreeing serious incident notifications. The record names the members who agreed.
             cites: Handbook, Appendix 4
             level: refuse
+          threshold-disputed: {}
+          other-threshold-disputed: {}
       begin:
         duty: Rapid review started and day 1 notifications sent
         task: Start the rapid review and notify the panel
@@ -1065,7 +1083,7 @@ reviews:
         done: Decision on the disputed threshold recorded
         event: the panel decided on the threshold
         who: lcrp
-        when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }] }
+        when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }], if not known: no }
         rule: MK-J-02
         says: If partners disagree about a threshold, this is escalated to the panel through the MK Together Team. The panel decides whether the case meets one of the thresholds.
         cites: Thresholds, Escalation of disagreement
@@ -1571,6 +1589,25 @@ reviews:
         publishes: { as: review, document: review-report }
         rule: MK-G-17
         limits: [{ rule: MK-H-15, also carries: [MK-P-02], not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: local-authority
+        guidance: ["Contact the safeguarding partners for the area where the child normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: NA-C-04
+        says: Where appropriate, the local authority tells the safeguarding partners of another area within 5 working days of becoming aware of the incident.
+        cites: Government guidance, Report a serious child safeguarding incident
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: NA-C-04 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: NA-C-04 }
+        within: 5 working days
+        closed office days count: yes
+        of: council-aware
     report:
       name: Rapid review report
       to: national-panel
@@ -1672,7 +1709,7 @@ reviews:
       says: Any safeguarding partner or agency with safeguarding duties may refer a case for a Safeguarding Adult Review.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject-name, subject, born, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, threshold-disputed, other-threshold-disputed]
+      facts: [subject-name, subject, born, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, normally-resident]
       reason: MK-F-10
       asks:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
@@ -1719,6 +1756,7 @@ reviews:
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group]
         notice says: A rapid review has started.
+        asks: { threshold-disputed: {}, other-threshold-disputed: {} }
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned
@@ -1746,7 +1784,7 @@ reviews:
         done: Decision on the disputed threshold recorded
         event: the panel decided on the threshold
         who: lcrp
-        when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }] }
+        when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }], if not known: no }
         rule: MK-J-02
         options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
         if they disagree: threshold
@@ -1778,6 +1816,7 @@ reviews:
               level: refuse
         options:
           sar: { name: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
+          joint-review: { name: Joint review with the domestic homicide review, when: { fact: domestic-death, if not known: no }, rule: SP-G-03, counts as: [statutory-review, joint-review], leads to: adult review }
           cle:
             name: Collaborative Learning Exercise
             counts as: learning-exercise
@@ -1793,6 +1832,7 @@ reviews:
         asks:
           died: {}
           rough-sleeping: {}
+          domestic-death: {}
           place: {}
           reasons:
             name: What are the reasons for the panel's recommendation?
@@ -1825,7 +1865,7 @@ reviews:
         done: Outcome sent to the Review Group
         who: mk-together-team
         stage: Decision
-        after: [scrutineer, { recommendation: [sar, cle, learning-complete] }]
+        after: [scrutineer, { recommendation: [sar, joint-review, cle, learning-complete] }]
         rule: MK-G-10
         tells: review-group
         notice says: A rapid review has reached an outcome.
@@ -1995,6 +2035,35 @@ reviews:
         asks:
           review-report: { name: Review report, takes: document, rule: MK-I-10, signs off: draft-report }
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-I-10 }
+      joint-report:
+        duty: Joint report submitted
+        task: Submit the joint report for sign-off
+        done: Joint report submitted
+        who: mk-together-team
+        guidance: ["The terms of reference, family contact, drafting and publication are tasks of the domestic homicide review. Open that review in this case if it is not there yet.", "Attach its report here before it is published."]
+        stage: Review
+        after: [{ recommendation: joint-review }, outcome-to-review-group]
+        rule: SP-G-03
+        says: An adult's death can be reviewed jointly with the domestic homicide review. The report is drafted once, in that review. The adult's review keeps its own sign-off and action plan.
+        cites: Suggested practice, Cases that cross a boundary
+        level: refuse
+        asks:
+          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, comments from: [review-group] }
+        set by case: The date follows the domestic homicide review.
+      joint-sign-off:
+        decision: Sign-off of the joint report
+        task: Sign off the joint report
+        done: Sign-off decision recorded
+        who: review-group
+        stage: Review
+        after: [joint-report]
+        rule: SP-G-03
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [joint-report] } }
+        if they disagree: not set
+        asks:
+          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, signs off: joint-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: SP-G-03 }
+        set by case: The policy does not set a deadline.
       action-plan:
         decision: Action plan
         task: Sign off the action plan
@@ -2006,7 +2075,7 @@ reviews:
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
         phase: Safeguarding Adult Review, action plan
         stage: Actions
-        after: [final-report]
+        after one of: [final-report, joint-sign-off]
         rule: MK-I-10
         also carries: [MK-N-01, MK-N-08]
         options: { signed-off: Signed off, no-actions: No actions are needed }
@@ -2088,6 +2157,23 @@ reviews:
         after: [partnership-considers]
         publishes: { as: review, document: review-report }
         rule: MK-G-17
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: mk-together-team
+        guidance: ["Contact the Safeguarding Adults Board for the area where the adult normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: SP-G-02
+        says: When the person normally lives in another area, that area is told of the referral.
+        cites: Suggested practice, Cases that cross a boundary
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: SP-G-02 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: SP-G-02 }
+        set by case: No deadline is set.
 
   domestic-homicide-rapid-review:
     name: Rapid Review (domestic homicide)
@@ -2122,7 +2208,7 @@ reviews:
       says: Any partner or agency may refer a death that has not already been notified, if it believes there are important lessons for inter-agency working.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject-name, subject, born, died, died-on, looked-after, care-leaver, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route, other-threshold-disputed]
+      facts: [subject-name, subject, born, died, died-on, looked-after, care-leaver, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route]
       reason: MK-F-10
       asks:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
@@ -2162,6 +2248,7 @@ reviews:
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group, csp-chair]
         notice says: A rapid review has started.
+        asks: { other-threshold-disputed: {} }
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned
@@ -2189,7 +2276,7 @@ reviews:
         done: Decision on the disputed threshold recorded
         event: the panel decided on the threshold
         who: lcrp
-        when: { fact: other-threshold-disputed }
+        when: { fact: other-threshold-disputed, if not known: no }
         rule: MK-J-02
         options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
         if they disagree: domestic-homicide-threshold
@@ -2822,7 +2909,7 @@ reviews:
     tests: {}
     referral:
       rule: MK-E-14
-      facts: [subject-name, subject, born, died, died-on, looked-after, birth, normally-resident, place-of-death, agreed-with-partnership, threshold-disputed]
+      facts: [subject-name, subject, born, died, died-on, looked-after, birth, normally-resident, place-of-death, agreed-with-partnership]
     steps:
       key-worker-named: { duty: Family's key worker named, task: Name the family's key worker, done: Family's key worker named, who: mk-together-team, rule: MK-S-03, makes: family contact }
       family-supported: { duty: Bereaved family offered support, task: Offer support to the bereaved family, done: Bereaved family offered support, who: mk-together-team, rule: MK-S-03, for each: family member }
@@ -2869,6 +2956,49 @@ reviews:
             cites: Handbook, Child Death terms of reference
             level: refuse
             newly required: yes
+
+  led-elsewhere:
+    name: Review led by another area
+    concept: review led by another area
+    rule: SP-G-01
+    says: When another area leads a review, we gather our agencies' returns, reply to that area and follow up our own actions.
+    cites: Suggested practice, Cases that cross a boundary
+    level: refuse
+    referral:
+      rule: SP-G-01
+      by: mk-together-team
+      facts: [subject-name, subject, born, incident-on, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver]
+      asks:
+        lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
+        lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
+        reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+    stages: [Agency returns, Reply, Local actions]
+    steps:
+      local-returns:
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
+        who: each involved agency
+        guidance: ["Another area leads this review, and your return may be shared with it. Reply even if you hold no information."]
+        stage: Agency returns
+        rule: SP-G-01
+        answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+        by: { answer: reply-due }
+      reply-sent:
+        duty: Reply sent to the lead area
+        task: Send our reply to the lead area
+        done: Reply sent to the lead area
+        who: mk-together-team
+        guidance: ["Send it securely, then record it here. Candour does not send it for you."]
+        stage: Reply
+        clock: Reply due
+        rule: SP-G-01
+        by: { answer: reply-due }
+      local-actions: { duty: Local actions agreed, task: Agree our local actions, done: Local actions agreed, who: mk-together-team, stage: Local actions, after: [reply-sent], rule: SP-G-01, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: mk-together-team, after: [{ local-actions: agreed }], rule: SP-G-01, reports on actions: yes }
 
   scrutiny-learning:
     name: Learning from a scrutiny exercise
@@ -4331,6 +4461,13 @@ papers:
     drawn from: draft-report
     draft until: publication
     seen by: [{ who: review-group }, { who: mk-together-team }, { who: mktsp, after: final-report }, { who: independent-reviewer }]
+  joint-review-drafts:
+    name: Drafts of the joint report
+    review: adult-rapid-review
+    rule: SP-G-03
+    drawn from: joint-report
+    draft until: joint-sign-off
+    seen by: [{ who: review-group }, { who: mk-together-team }]
   death-review-drafts:
     name: Drafts of the review report
     review: domestic-homicide-rapid-review

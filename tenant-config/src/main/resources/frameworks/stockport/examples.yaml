@@ -798,6 +798,38 @@ examples:
       - { when: { by: performance-manager, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 }, then: { refused: [ST-G-06] } }
       - { when: { extend: dates-circulated, limit: ST-H-01, until: 2026-04-20, by: board-administrator }, then: { due: { ST-H-01: 2026-04-20 } } }
 
+  incident-in-another-area:
+    name: A referral about a child harmed elsewhere in England is accepted with a warning
+    rules: [NA-C-11]
+    review: case-referral
+    facts: { scr-likely: no, incident-kind: critical-incident }
+    rows:
+      - { name: Elsewhere in England, facts: { place: elsewhere-in-england }, when: { at: 2026-09-07, by: childrens-social-care, refer: case-referral }, then: { marked: { note: [NA-C-11] }, says: Review led by another area } }
+      - { name: A local child harmed here, facts: { place: our-area, normally-resident: yes }, when: { at: 2026-09-07, by: childrens-social-care, refer: case-referral }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+      - { name: Neither question is answered, when: { at: 2026-09-07, by: childrens-social-care, refer: case-referral }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+
+  child-from-another-area:
+    name: The home area of a child who lives elsewhere is told
+    rules: [SP-G-02]
+    review: case-referral
+    facts: { scr-likely: no, incident-kind: critical-incident, place: our-area, normally-resident: no }
+    given: [{ at: 2026-09-07, by: childrens-social-care, refer: case-referral }]
+    rows:
+      - { then: { steps: { home-area-told: open } } }
+      - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
+      - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [SP-G-02] } } }
+
+  another-area-leads:
+    name: When another area leads, we gather returns, reply by its date and agree our own actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: head-of-safeguarding, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [housing] }]
+    rows:
+      - { then: { due: { SP-G-01: 2026-09-18 }, steps: { local-returns: open, local-actions: waits } } }
+      - { when: { at: 2026-09-21, by: housing, do: local-returns, answer: nothing-held }, then: { marked: { late: [SP-G-01] } } }
+      - { name: An outstanding return does not hold up the reply, when: { do: reply-sent }, then: { steps: { local-actions: open } } }
+      - { when: { by: housing, do: reply-sent }, then: { refused: [SP-G-01] } }
+
 # Work outside individual reviews
 
   the-panels-programme:

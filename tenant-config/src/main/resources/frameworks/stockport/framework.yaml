@@ -8,13 +8,17 @@ in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
   Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
-  No deadline, decision or notice has changed.
+  No existing deadline, decision or notice has changed.
+  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
+  These additions come from national guidance and suggested practice, not from the partnership's own documents.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
   Working Together: Working Together to Safeguard Children
+  Panel website: Website of the Child Safeguarding Practice Review Panel
+  Suggested practice: Practice suggested in Candour's help
 
-national documents: [Working Together]
+national documents: [Working Together, Panel website]
 national rules: [ST-K-01, ST-K-02, ST-R-01]
 
 calendar:
@@ -35,6 +39,7 @@ tags:
   health-partner: health
   police: the police
   business-unit: the business unit
+  outside-partnership: organisations outside the partnership
 
 agencies:
   safeguarding-children-unit: { name: Safeguarding Children Unit, is: local-authority }
@@ -46,6 +51,7 @@ agencies:
   probation: { name: Probation Service }
   housing: { name: Housing }
   voluntary-sector: { name: Voluntary sector }
+  other-areas: { name: Other areas, is: outside-partnership }
 
 posts:
   head-of-safeguarding: { name: Head of Safeguarding, agency: safeguarding-children-unit, is: business-unit }
@@ -75,6 +81,8 @@ facts:
   incident-at: { name: Date and time of death or critical incident, takes: date and time, means: date of the incident, event: the incident happened, personal: no }
   address: { name: Address, takes: short text, means: address of the subject }
   current-location: { name: Current location of the child, takes: short text, means: something else about the subject }
+  place: { name: Where it happened, one of: { our-area: In Stockport, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, means: something else, personal: no }
+  normally-resident: { name: Normally lives in Stockport, takes: yes or no, means: something else about the subject, personal: no }
   ofsted-told: { name: Ofsted has been notified, takes: yes or no, means: something else, personal: no }
   sex: { name: Sex, one of: { male: Male, female: Female }, means: sex of the subject }
   ethnic-group:
@@ -277,7 +285,14 @@ reviews:
       says: Any agency may refer a case to the Head of Safeguarding for the panel to consider.
       cites: Policy, Process for Multi-Agency Learning Review
       level: refuse
-      facts: [child-name, also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind]
+      facts: [child-name, also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind, place, normally-resident]
+      warnings:
+        - when: { fact: place, is: elsewhere-in-england }
+          advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
+          rule: NA-C-11
+          says: The area where the incident happened notifies the national Panel and leads the rapid review, working with the child's home area.
+          cites: Panel website, Questions and answers 2026
+          level: warn
       reason: ST-F-04
       asks:
         reason:
@@ -337,6 +352,7 @@ reviews:
         referrer-contact: { name: Your work address and phone number, takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+    measured by: [panel-decision]
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       circulated:
@@ -1109,6 +1125,23 @@ reviews:
         replaced by: guidance
         asks:
           done-with-learning: { name: How has your agency taken forward the learning?, takes: text, rule: ST-N-05 }
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: head-of-safeguarding
+        guidance: ["Contact the safeguarding partners for the area where the child normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: SP-G-02
+        says: When the person normally lives in another area, that area is told of the referral.
+        cites: Suggested practice, Cases that cross a boundary
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: SP-G-02 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: SP-G-02 }
+        set by case: No deadline is set.
     report:
       name: Case consideration report
       to: national-panel
@@ -1163,6 +1196,49 @@ reviews:
         who-decided:
           name: Who decided
           shows: decision makers
+
+  led-elsewhere:
+    name: Review led by another area
+    concept: review led by another area
+    rule: SP-G-01
+    says: When another area leads a review, we gather our agencies' returns, reply to that area and follow up our own actions.
+    cites: Suggested practice, Cases that cross a boundary
+    level: refuse
+    referral:
+      rule: SP-G-01
+      by: head-of-safeguarding
+      facts: [child-name, also-known-as, born, incident-at, address]
+      asks:
+        lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
+        lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
+        reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+    stages: [Agency returns, Reply, Local actions]
+    steps:
+      local-returns:
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
+        who: each involved agency
+        guidance: ["Another area leads this review, and your return may be shared with it. Reply even if you hold no information."]
+        stage: Agency returns
+        rule: SP-G-01
+        answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+        by: { answer: reply-due }
+      reply-sent:
+        duty: Reply sent to the lead area
+        task: Send our reply to the lead area
+        done: Reply sent to the lead area
+        who: head-of-safeguarding
+        guidance: ["Send it securely, then record it here. Candour does not send it for you."]
+        stage: Reply
+        clock: Reply due
+        rule: SP-G-01
+        by: { answer: reply-due }
+      local-actions: { duty: Local actions agreed, task: Agree our local actions, done: Local actions agreed, who: head-of-safeguarding, stage: Local actions, after: [reply-sent], rule: SP-G-01, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: head-of-safeguarding, after: [{ local-actions: agreed }], rule: SP-G-01, reports on actions: yes }
 
   partners-yearly-report:
     name: Safeguarding partners' yearly report

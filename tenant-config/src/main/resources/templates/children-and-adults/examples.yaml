@@ -137,9 +137,9 @@ examples:
     review: adult-review
     facts: { born: 1950-01-01, incident-on: 2026-09-03, abuse: suspected, died: yes, seriously-harmed: no, care-needs: yes, working-together: yes }
     rows:
-      - { then: { tests: { NA-A-01: yes }, options: { decision: [adult-review] } } }
+      - { then: { tests: { NA-A-01: yes }, options: { decision: [adult-review, joint-review] } } }
       - { name: An adult who is alive and was seriously harmed, facts: { died: no, seriously-harmed: yes }, then: { tests: { NA-A-01: yes }, options: { decision: [adult-review] } } }
-      - { name: Without concern about how agencies worked together, facts: { working-together: no }, then: { tests: { NA-A-01: no }, options: { decision: [adult-review, none] } } }
+      - { name: Without concern about how agencies worked together, facts: { working-together: no }, then: { tests: { NA-A-01: no }, options: { decision: [adult-review, joint-review, none] } } }
 
   board-answers-the-criteria:
     name: The Board's answers to the criteria count, not the referrer's
@@ -215,3 +215,74 @@ examples:
     given: [{ at: 2026-09-07, refer: section-11-audit, answers: { assessments-due: 2026-10-30 } }, { involve: [hospitals, education] }, { do: sent }, { by: hospitals, do: self-assessments }]
     when: { do: moderated }
     then: { steps: { audit-report: open, audit-findings: waits }, due: { NA-S-03: 2026-10-30 } }
+
+  incident-in-another-area:
+    name: A referral about a child harmed elsewhere in England is accepted with a warning
+    rules: [NA-C-11]
+    review: rapid-review
+    facts: { born: 2019-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04 }
+    rows:
+      - { name: Elsewhere in England, facts: { place: elsewhere }, when: { at: 2026-09-07, by: council, refer: rapid-review }, then: { marked: { note: [NA-C-11] }, says: Review led by another area } }
+      - { name: A local child harmed here, facts: { place: our-area, lives-here: yes }, when: { at: 2026-09-07, by: council, refer: rapid-review }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+      - { name: Neither question is answered, when: { at: 2026-09-07, by: council, refer: rapid-review }, then: { marked: { note: [] }, steps: { home-area-told: not asked } } }
+
+  child-from-another-area:
+    name: The home area of a child who lives elsewhere is told
+    rules: [NA-C-04]
+    review: rapid-review
+    facts: { born: 2019-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, place: our-area, lives-here: no }
+    given: [{ at: 2026-09-07, by: council, refer: rapid-review }]
+    rows:
+      - { then: { steps: { home-area-told: open }, due: { NA-C-04: 2026-09-11 } } }
+      - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
+      - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [NA-C-04] } } }
+
+  adult-from-another-area:
+    name: The home area of an adult who lives elsewhere is told
+    rules: [SP-G-02]
+    review: adult-review
+    facts: { born: 1950-01-01, incident-on: 2026-09-03 }
+    rows:
+      - { facts: { lives-here: no }, when: { at: 2026-09-07, by: council, refer: adult-review }, then: { steps: { home-area-told: open } } }
+      - { name: The question is not answered, when: { at: 2026-09-07, by: council, refer: adult-review }, then: { steps: { home-area-told: not asked } } }
+
+  another-area-leads:
+    name: When another area leads, we gather returns, reply by its date and agree our own actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: business-manager, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [hospitals] }]
+    rows:
+      - { then: { due: { SP-G-01: 2026-09-18 }, steps: { local-returns: open, local-actions: waits } } }
+      - { when: { at: 2026-09-21, by: hospitals, do: local-returns, answer: nothing-held }, then: { marked: { late: [SP-G-01] } } }
+      - { name: An outstanding return does not hold up the reply, when: { do: reply-sent }, then: { steps: { local-actions: open } } }
+      - { when: { by: hospitals, do: reply-sent }, then: { refused: [SP-G-01] } }
+
+  death-in-care-elsewhere:
+    name: The death of a looked-after child is still notified when another area leads
+    rules: [SP-G-01]
+    review: led-elsewhere
+    facts: { born: 2012-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, died: yes, looked-after: yes, abuse: suspected, place: elsewhere }
+    rows:
+      - { when: { at: 2026-09-07, by: business-manager, refer: led-elsewhere }, then: { marked: { note: [] }, steps: { care-death-notice: open } } }
+      - { name: A death in our area gets a warning, facts: { place: our-area }, when: { at: 2026-09-07, by: business-manager, refer: led-elsewhere }, then: { marked: { note: [NA-C-11] } } }
+
+  joint-adult-review:
+    name: A joint review skips the duplicate drafting, and keeps the Board's sign-off and actions
+    rules: [SP-G-03]
+    review: adult-review
+    facts: { born: 1950-01-01, incident-on: 2026-09-03, abuse: suspected, died: yes, care-needs: yes, working-together: yes }
+    given:
+      - { at: 2026-09-07 10:00, by: police-force, refer: adult-review }
+      - { at: 2026-09-24 10:00, decide: decision, option: joint-review, present: [adults-board/local-authority, adults-board/health, adults-board/police] }
+      - { do: joint-report }
+    rows:
+      - { then: { steps: { reviewer-appointed: not asked, terms-drafted: not asked, imrs-asked: not asked, draft-report: not asked, publication: not asked, action-plan: waits } } }
+      - { when: { decide: joint-sign-off, option: signed-off, present: [adults-board/local-authority, adults-board/health, adults-board/police] }, then: { steps: { action-plan: open } } }
+      - { when: { decide: joint-sign-off, option: sent-back, present: [adults-board/local-authority, adults-board/health, adults-board/police] }, then: { steps: { joint-report: open, action-plan: waits } } }
+
+  learning-from-elsewhere:
+    name: Another area's review is considered for local learning
+    rules: [SP-O-01]
+    review: learning-from-elsewhere
+    when: { at: 2026-09-07, by: business-manager, refer: learning-from-elsewhere }
+    then: { steps: { local-learning: open } }

@@ -18,6 +18,7 @@ documents:
   Care Act guidance: "Care and support statutory guidance, chapter 14"
   Domestic Violence Act: "Domestic Violence, Crime and Victims Act 2004"
   Domestic abuse guidance: "Domestic abuse related death reviews, statutory guidance, September 2026"
+  Suggested practice: Practice suggested in Candour's help
 
 national documents: [Children Act, Regulations, Working Together, Reporting, Panel, Care Act, Care Act guidance, Domestic Violence Act, Domestic abuse guidance]
 
@@ -38,6 +39,7 @@ tags:
   business-unit: the business unit
   scrutineer: the scrutineer
   probation: the Probation Service
+  outside-partnership: organisations outside the partnership
 
 agencies:
   council: { name: The council, is: [local-authority, safeguarding-partner] }
@@ -47,6 +49,7 @@ agencies:
   education: { name: Schools and colleges }
   hospitals: { name: Hospitals }
   general-practice: { name: GP surgeries }
+  other-areas: { name: Other areas, is: outside-partnership }
 
 posts:
   business-manager: { name: Business manager, is: business-unit }
@@ -179,7 +182,7 @@ case duties:
     task: Notify the national Panel of the looked-after child's death
     done: National Panel notified of the looked-after child's death
     who: local-authority
-    when: [{ fact: died }, { fact: looked-after }, { fact: abuse, is: neither }]
+    when: [{ fact: died }, { fact: looked-after }, { any of: [{ fact: abuse, is: neither }, { fact: place, is: elsewhere, if not known: no }] }]
     rule: NA-C-05
     says: The national Panel must be notified within 5 working days when a looked-after child dies, whatever the cause.
     cites: Reporting
@@ -228,6 +231,13 @@ papers:
     drawn from: draft-report
     draft until: report-sign-off
     seen by: [{ who: adults-board }, { who: business-manager }, { who: independent-reviewer }]
+  joint-review-drafts:
+    name: Drafts of the joint report
+    review: adult-review
+    rule: SP-G-03
+    drawn from: joint-report
+    draft until: joint-sign-off
+    seen by: [{ who: adults-board }, { who: business-manager }]
   domestic-abuse-review-drafts:
     name: Drafts of the review report
     review: domestic-abuse-review
@@ -269,6 +279,13 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
+      warnings:
+        - when: { fact: place, is: elsewhere }
+          advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
+          rule: NA-C-11
+          says: The area where the incident happened notifies the national Panel and leads the rapid review, working with the child's home area.
+          cites: Panel
+          level: warn
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
@@ -564,6 +581,25 @@ reviews:
             assumed: The 6 months run from the decision to hold the review.
             within: 6 months
             of: decision
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: local-authority
+        guidance: ["Contact the safeguarding partners for the area where the child normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: lives-here }], if not known: no }
+        even when closed: yes
+        rule: NA-C-04
+        says: Where appropriate, the local authority tells the safeguarding partners of another area within 5 working days of becoming aware of the incident.
+        cites: Reporting
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: NA-C-04 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: NA-C-04 }
+        within: 5 working days
+        closed office days count: yes
+        of: council-aware
     report:
       name: Rapid review report
       to: national-panel
@@ -637,7 +673,7 @@ reviews:
         all of: [{ fact: died }, { fact: care-leaver }]
     referral:
       rule: NA-C-05
-      facts: [person-name, born, incident-on, council-aware, abuse, died, looked-after, care-leaver]
+      facts: [person-name, born, incident-on, council-aware, abuse, died, place, looked-after, care-leaver]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
 
@@ -671,7 +707,7 @@ reviews:
       cites: "Care Act, section 44"
       level: warn
       assumed: Anyone in an agency can make a referral.
-      facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together]
+      facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together, lives-here]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
@@ -704,6 +740,7 @@ reviews:
         rule: NA-A-01
         options:
           adult-review: { name: Safeguarding adults review, counts as: statutory-review, leads to: adult review }
+          joint-review: { name: Joint review with the domestic abuse review, when: { fact: died }, rule: SP-G-03, counts as: [statutory-review, joint-review], leads to: adult review }
           none:
             name: No review
             when: { none of: { all of: [{ fact: care-needs }, { fact: working-together }, { fact: abuse, is: [known, suspected] }, { any of: [{ fact: died }, { fact: seriously-harmed }] }] } }
@@ -851,8 +888,38 @@ reviews:
         level: remind
         assumed: The 6 months run from the decision to hold the review.
         limits: [{ rule: NA-A-09, within: 6 months, of: decision, target: yes }]
+      joint-report:
+        duty: Joint report submitted
+        task: Submit the joint report for sign-off
+        done: Joint report submitted
+        who: business-manager
+        guidance: ["The terms of reference, family contact, drafting and publication are tasks of the domestic abuse review. Open that review in this case if it is not there yet.", "Attach its report here before it is published."]
+        stage: Review
+        after: [{ decision: joint-review }]
+        rule: SP-G-03
+        says: An adult's death can be reviewed jointly with the domestic abuse review. The report is drafted once, in that review. The adult's review keeps its own sign-off and action plan.
+        cites: Suggested practice, Cases that cross a boundary
+        level: refuse
+        asks:
+          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, comments from: [adults-board] }
+        clock: Report due
+        limits: [{ rule: NA-A-09, within: 6 months, of: decision, target: yes }]
+      joint-sign-off:
+        decision: Sign-off of the joint report
+        task: Sign off the joint report
+        done: Sign-off decision recorded
+        who: adults-board
+        stage: Review
+        after: [joint-report]
+        rule: SP-G-03
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [joint-report] } }
+        if they disagree: not set
+        asks:
+          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, signs off: joint-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: SP-G-03 }
+        set by case: The policy does not set a deadline.
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [report], rule: NA-A-08, for each: family member }
-      action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [report], rule: NA-A-14, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after one of: [report, joint-sign-off], rule: NA-A-14, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
       progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: NA-A-14, reports on actions: yes, tells: adults-board, limits: [{ every: 3 months, of: action-plan }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: NA-A-14, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: adults-board, rule: NA-A-14, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: NA-A-14 } } }
@@ -879,6 +946,23 @@ reviews:
         rule: NA-A-13
         publishes: { as: review, document: review-report }
         set by case: The law does not set a deadline.
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: business-manager
+        guidance: ["Contact the Safeguarding Adults Board for the area where the adult normally lives, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: lives-here }], if not known: no }
+        even when closed: yes
+        rule: SP-G-02
+        says: When the person normally lives in another area, that area is told of the referral.
+        cites: Suggested practice, Cases that cross a boundary
+        level: remind
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: SP-G-02 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: SP-G-02 }
+        set by case: No deadline is set.
 
   domestic-abuse-review:
     name: Domestic abuse related death review
@@ -1147,6 +1231,53 @@ reviews:
         asks:
           no-names: { name: Have the report and summary been anonymised?, takes: yes or no, personal: no, must be: yes, rule: NA-D-12 }
         set by case: We found no deadline in the guidance.
+
+  led-elsewhere:
+    name: Review led by another area
+    concept: review led by another area
+    rule: SP-G-01
+    says: When another area leads a review, we gather our agencies' returns, reply to that area and follow up our own actions.
+    cites: Suggested practice, Cases that cross a boundary
+    level: refuse
+    referral:
+      rule: SP-G-01
+      by: business-manager
+      facts: [person-name, born, incident-on, council-aware, abuse, died, place, looked-after, care-leaver]
+      warnings:
+        - when: { all of: [{ none of: [{ fact: place, is: elsewhere }] }, { born: born, on: incident-on, under age: 18, words: The person was a child }], if not known: yes }
+          advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.
+          rule: NA-C-11
+      asks:
+        lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
+        lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
+        reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
+    stages: [Agency returns, Reply, Local actions]
+    steps:
+      local-returns:
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
+        who: each involved agency
+        guidance: ["Another area leads this review, and your return may be shared with it. Reply even if you hold no information."]
+        stage: Agency returns
+        rule: SP-G-01
+        answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+        by: { answer: reply-due }
+      reply-sent:
+        duty: Reply sent to the lead area
+        task: Send our reply to the lead area
+        done: Reply sent to the lead area
+        who: business-manager
+        guidance: ["Send it securely, then record it here. Candour does not send it for you."]
+        stage: Reply
+        clock: Reply due
+        rule: SP-G-01
+        by: { answer: reply-due }
+      local-actions: { duty: Local actions agreed, task: Agree our local actions, done: Local actions agreed, who: business-manager, stage: Local actions, after: [reply-sent], rule: SP-G-01, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ local-actions: agreed }], rule: SP-G-01, reports on actions: yes }
 
   partners-yearly-report:
     name: Safeguarding partners' yearly report
@@ -1453,6 +1584,36 @@ reviews:
         asks:
           audit-report-document: { name: Audit report, takes: document, newly required: yes, rule: NA-S-03, signs off: audit-report }
           audit-conclusions: { name: Findings, takes: text, for: agreed, rule: NA-S-03, replaced by: the record }
+
+  learning-from-elsewhere:
+    name: Learning from elsewhere
+    concept: external learning
+    rule: SP-O-01
+    says: National reviews and other partnerships' reviews are considered for local learning.
+    cites: Suggested practice, Cases that cross a boundary
+    level: remind
+    matter: yes
+    reference prefix: LEARN
+    register: Learning from elsewhere
+    columns: [learning-source]
+    next agenda: [local-learning]
+    referral:
+      rule: SP-O-01
+      by: [business-manager, safeguarding-partners]
+      asks:
+        learning-source: { name: Source, one of: { national: A national review, other-partnership: Another partnership's review, single-agency: A single agency's review }, personal: no, rule: SP-O-01 }
+        learning-found: { name: What did it find?, takes: text, rule: SP-O-01 }
+        learning-address: { name: Link to the report, takes: web address }
+    steps:
+      local-learning:
+        decision: Local learning
+        task: Decide what applies locally
+        done: Local learning decided
+        who: safeguarding-partners
+        rule: SP-O-01
+        options: { applies: There is local learning, noted: There is no local learning }
+        if they disagree: not set
+        asks: { local-learning-text: { name: Local learning, takes: text, for: applies, rule: SP-O-01 } }
 
   partnership-bulletin:
     name: Partnership bulletin

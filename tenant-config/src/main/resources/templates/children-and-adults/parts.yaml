@@ -1,7 +1,7 @@
 # How framework.yaml and examples.yaml are cut down to what a partnership covers.
 
 # Shown with the offer of this edition to a partnership that began from an earlier one.
-changes: This update brings in corrections to the template that your policy began from. Those who decide on a review now answer its criteria themselves, whatever the referrer said. The policy also says what each case detail is, and which deadline the figures measure.
+changes: This update brings in corrections to the template that your policy began from. Those who decide on a review now answer its criteria themselves, whatever the referrer said. The policy also says what each case detail is, and which deadline the figures measure. It adds ways to work with other areas, including a review led by another area and a register of learning from elsewhere.
 
 # A partnership that has removed a part's `review` is offered no new sections of that part.
 parts:
@@ -35,12 +35,15 @@ variations:
       agencies.care-board.is: safeguarding-partner
       agencies.police-force.is: safeguarding-partner
       outside: [national-panel, education-secretary, ofsted]
-      facts: [council-aware, place, lives-here, looked-after, care-leaver, improvements, recurring-themes, panel-view]
+      facts: [council-aware, place, looked-after, care-leaver, improvements, recurring-themes, panel-view]
       bodies: safeguarding-partners
       duties: [yearly-report, scrutiny]
       case duties: [care-death-notice, care-leaver-notice]
       papers: rapid-review-drafts
       reviews: [rapid-review, death-notice, partners-yearly-report, section-11-audit]
+      reviews.led-elsewhere.referral: warnings
+      reviews.led-elsewhere.referral.facts: [council-aware, abuse, place, looked-after, care-leaver]
+      examples: death-in-care-elsewhere
       rules: [NA-C-08, NA-C-17, NA-C-23, NA-C-28, NA-C-31]
     set:
       facts.seriously-harmed.hint: This includes lasting harm, a reduced capacity or quality of life, or harm that would probably have been fatal without help.
@@ -55,7 +58,7 @@ variations:
       facts: care-needs
       bodies: adults-board
       duties: adults-report
-      papers: adult-review-drafts
+      papers: [adult-review-drafts, joint-review-drafts]
       reviews: [adult-review, adults-annual-report]
       rules: [NA-A-13, NA-A-14]
     set:
@@ -72,8 +75,14 @@ variations:
       outside: [home-office, abuse-commissioner]
       facts: close-person
       bodies: community-safety
-      papers: domestic-abuse-review-drafts
+      papers: [domestic-abuse-review-drafts, joint-review-drafts]
       reviews: domestic-abuse-review
+      reviews.adult-review.steps: [joint-report, joint-sign-off]
+      reviews.adult-review.steps.decision.options: joint-review
+      reviews.adult-review.steps.action-plan.after one of: joint-sign-off
+      examples: joint-adult-review
+      "examples.adult-referred.rows[0].then.options.decision": joint-review
+      "examples.adult-referred.rows[2].then.options.decision": joint-review
 
   - with: adults
     without: children
@@ -93,7 +102,7 @@ variations:
 
   - without: [children, adults]
     remove:
-      facts: [abuse, seriously-harmed, working-together]
+      facts: [abuse, seriously-harmed, lives-here, working-together]
     set:
       words.statutory review: Domestic abuse related death review
       reviews.domestic-abuse-review.otherwise: Refer any other case to the safeguarding partnership or board for the person's area.

@@ -167,7 +167,8 @@ class ReleasedOpenApiSpecTest {
   /** An older client never receives the codes of a request parameter, so those may grow freely. */
   private static Stream<String> addedCodes(LocalDate release) {
     return added(release, "/enum: ")
-        .filter(part -> !part.contains("/parameters/"))
+        // A client only sends these, so a new one cannot surprise it.
+        .filter(part -> !part.contains("/parameters/") && !part.contains("/PublicReferralAction/"))
         .map(part -> part.replaceFirst(".*/enum: ", ""));
   }
 

@@ -32,6 +32,10 @@ public enum RateLimit {
    * A referral from the public form. Only the IP address is counted: 20 at once, then 10 an hour.
    */
   PUBLIC_REFERRAL(2, Duration.ofHours(1)),
+  /**
+   * A new draft or a file on the public form: enough for each of those referrals to have 5 files.
+   */
+  REFERRAL_DRAFT(12, Duration.ofMinutes(10)),
   /** A referral, which creates a case that cannot be deleted. */
   REFERRAL(120, 60);
 

@@ -66,7 +66,10 @@ public class RateLimiter {
   private List<Bucket> buckets(RateLimit limit, HttpServletRequest request) {
     List<Bucket> all = new ArrayList<>();
     Principal person = request.getUserPrincipal();
-    if (person != null && limit != RateLimit.SIGN_IN && limit != RateLimit.PUBLIC_REFERRAL) {
+    if (person != null
+        && limit != RateLimit.SIGN_IN
+        && limit != RateLimit.PUBLIC_REFERRAL
+        && limit != RateLimit.REFERRAL_DRAFT) {
       all.add(Bucket.of(limit, "person " + person.getName(), 1));
     }
     all.add(Bucket.of(limit, "address " + clientIp.of(request), RateLimit.OFFICE));

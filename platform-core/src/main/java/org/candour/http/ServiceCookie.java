@@ -5,6 +5,7 @@ public enum ServiceCookie {
   SESSION("candour"),
   CSRF("candour-form"),
   SAVED_FORMS("candour-kept"),
+  REFERRAL("candour-referral"),
   /** Each sign-in attempt adds its own suffix to this name. */
   SIGN_IN_ATTEMPT("candour-door-");
 

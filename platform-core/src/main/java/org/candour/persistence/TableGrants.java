@@ -99,6 +99,8 @@ final class TableGrants {
     rights.put("release_file", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("public_page", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("public_referral", NO_DELETE);
+    rights.put("referral_match", Set.of("SELECT", "INSERT"));
+    rights.put("referral_conflict", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("referral_file", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("finding", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("learning_request", Set.of("SELECT", "INSERT", "DELETE"));
@@ -107,6 +109,8 @@ final class TableGrants {
     rights.put("survey_reply", APPEND_ONLY);
     rights.put("letterhead", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_action", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("referral_draft", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
+    rights.put("referral_draft_file", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("kept_form", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("begun_with", APPEND_ONLY);
     rights.put("invitation", NO_DELETE);

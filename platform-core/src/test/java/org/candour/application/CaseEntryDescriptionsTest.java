@@ -42,6 +42,7 @@ import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -216,6 +217,10 @@ class CaseEntryDescriptionsTest {
       119 Return uploaded | Northshire Police: the file in entry 4.
       120 Report checked: analysis
       121 Restricted information or an address protected
+      122 Further referral added | Referral R-1 was received on 2 March 2026.
+      123 Person in a further referral | As given in referral R-1.
+      124 Case details in a further referral | As given in referral R-1.
+      125 Passed to another area | Agreed on 1 April 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -391,7 +396,12 @@ class CaseEntryDescriptionsTest {
         new ProgressEvent.PackSent("r1", "what-next", "m1"),
         new ReturnEvent.ReturnUploaded("r1", "returns", "police", 4, Map.of()),
         new ReportEvent.ReportTextChecked("r1", List.of("analysis"), 7),
-        new ProtectionEvent.ProtectionsRecorded(List.of(), List.of(), List.of()));
+        new ProtectionEvent.ProtectionsRecorded(List.of(), List.of(), List.of()),
+        new FurtherReferralEvent.ReferralAdded(
+            "r1", "R-1", 1, "appraisal", "police", new OnDate(LocalDate.of(2026, 3, 2)), Map.of()),
+        new FurtherReferralEvent.PersonReferred("r1", "R-1", 1, Optional.empty(), Map.of()),
+        new FurtherReferralEvent.FactsReferred("r1", "R-1", 0, Optional.of("subject"), Map.of()),
+        new ReviewEvent.CasePassedOn(DAY, Map.of()));
   }
 
   private static Sitting sitting() {

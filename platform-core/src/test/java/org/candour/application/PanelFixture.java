@@ -2,18 +2,27 @@ package org.candour.application;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.persistence.TestStore;
 
 /** The services of the fictional partnership at one moment, with its panel appointed. */
@@ -80,5 +89,35 @@ public record PanelFixture(TestStore db, Instant now) {
       return done.result();
     }
     throw new AssertionError(outcome);
+  }
+
+  /** Adds a care home's referral to the first review of a case. */
+  public void addReferral(String reference, String summary) {
+    JournalEvent added =
+        new FurtherReferralEvent.ReferralAdded(
+            "review-1",
+            "R-1",
+            1,
+            "rapid",
+            "",
+            new AtInstant(now),
+            Map.of(
+                "summary",
+                new Value.Text(summary),
+                Referrer.ORGANISATION,
+                new Value.Text("Larch House")));
+    done(
+        casework()
+            .referralInbox()
+            .runner()
+            .onPartnership(
+                user("manager"),
+                "people",
+                new PublicReferralCommand.AddReferral("R-1", reference),
+                CommandOptions.now(),
+                context ->
+                    new CaseCommandHandler(context)
+                        .appendAndReload(context.openCase(reference), List.of(added)),
+                Optional::empty));
   }
 }

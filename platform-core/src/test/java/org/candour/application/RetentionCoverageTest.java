@@ -31,10 +31,11 @@ class RetentionCoverageTest {
   private static final String OF_A_CASE =
       """
       AccessAsked AccessEnded AccessGiven AccessRefused ActionAgreed ActionAnswered ActionChanged
-      ActionReported AgenciesAsked Agreed AnswerAgreed CaseSetAside ChallengeAnswered
+      ActionReported AgenciesAsked Agreed AnswerAgreed CasePassedOn CaseSetAside ChallengeAnswered
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
+      ReferralAdded PersonReferred FactsReferred
       SubjectRecorded
       ReturnClosed ReturnUploaded MoreTimeAsked ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
@@ -63,11 +64,11 @@ class RetentionCoverageTest {
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
-      audit bodies business document standing
+      audit bodies business document referral standing
       addressedBy attended finding findings themes
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
-      populationHash promise questions reading recommendation reference release restore review reviews role
+      places populationHash promise questions reading recommendation reference release restore review reviews role
       rule seat section sections server step subject supersededBy text to type""";
 
   /**

@@ -18,6 +18,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent.CasePassedOn;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
@@ -220,5 +221,19 @@ class ActionsTest {
     assertFalse(
         new ActionOwners(authority, java.util.Set.of(PeopleFixtures.CLERK))
             .includes(PeopleFixtures.CLERK, action(agreed)));
+  }
+
+  @Test
+  void continues_when_its_case_is_passed_to_another_area() {
+    CaseScenario passed =
+        agreed
+            .by(PeopleFixtures.MANAGER)
+            .does(
+                new CasePassedOn(
+                    agreed.now().day(), Map.of(CasePassedOn.AREA, new Value.Text("Eastshire"))));
+
+    CaseScenario done = passed.by(PeopleFixtures.NURSE).does(reports(Progress.DONE, "Trained."));
+
+    assertEquals(State.DONE, action(done).state());
   }
 }

@@ -217,7 +217,8 @@ class DeclarationBeforePapersTest {
                   review,
                   paperStatus.paper(),
                   story.assessment().knownAt(),
-                  SeenSubjects.NONE)
+                  SeenSubjects.NONE,
+                  story.caseFile().frameworks())
               .stream()
               .map(PaperSource::outcome)
               .toList());

@@ -20,7 +20,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.OpenedByMistake;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.SamplingFrame;
@@ -55,7 +55,8 @@ class OpenedByMistakeTest {
       assertEquals(List.of(), assessment.reviews().get(0).offers());
       assertEquals(StepStatus.State.NOT_ASKED, closed.step("request").state());
       assertEquals(
-          Optional.of(new OpenedByMistake(4, at("Tue 3 Mar 2026 9:00"), Optional.of("NS-7"))),
+          Optional.of(
+              new CaseClosure(4, at("Tue 3 Mar 2026 9:00"), Optional.of("NS-7"), Optional.empty())),
           assessment.mistake());
     }
 

@@ -97,6 +97,7 @@ class GrantsTest {
           pending.calendarRevisions();
           pending.activity();
           pending.withEmailsDue(TestStore.NOW, TestStore.NOW);
+          pending.withExpiredReferralDrafts(TestStore.NOW);
           pending.withWebhooksDue(TestStore.NOW);
           pending.withFilesToMaintain(List.of(fresh));
           pending.withEmailsOrTasks("job", Duration.ofDays(1), TestStore.NOW);

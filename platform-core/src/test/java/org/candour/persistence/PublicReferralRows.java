@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.common.store.referral.ReferralFile;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.tenancy.PartnershipId;
@@ -17,14 +19,30 @@ final class PublicReferralRows {
   private PublicReferralRows() {}
 
   /** Returns the arguments with which each query finds the waiting one. */
-  static Map<String, List<Object>> fill(Store.Tx tx, PartnershipId partnership) {
+  static Map<String, List<Object>> fill(Store.Tx tx, PartnershipId partnership, String caseId) {
     PublicReferralRepository referrals = tx.repository(PublicReferralRepository.class);
     tx.repository(FileRepository.class).begin(partnership, "referred", false, TestStore.NOW);
     var file = new AttachedFile("referred", "text/plain", 1, "00", Optional.empty());
     add(referrals, partnership, "R-1", List.of(new ReferralFile(file, "Note.txt", "00")));
+    referrals.redact(partnership, "R-1", ByteString.utf8("{}"), "", false);
     referrals.erase(partnership, "R-1");
     add(referrals, partnership, "R-2", List.of());
+
+    tx.repository(DisclosureRepository.class)
+        .add(partnership, new DisclosureRepository.Task("body", 1, "R-2", "panel", ""));
+    ReferralAccessRepository access = tx.repository(ReferralAccessRepository.class);
+    access.addMatches(partnership, caseId, List.of("R-2"));
+    access.setConflict(partnership, "R-2", TestStore.SAM, false);
+    access.setConflict(partnership, "R-2", TestStore.SAM, true);
     return Map.of(
+        "ReferralAccessRepository.exclusions",
+        List.of(PublicReferralRow.State.WAITING),
+        "ReferralAccessRepository.oldestWaiting",
+        List.of(5),
+        "ReferralAccessRepository.unmatched",
+        List.of(),
+        "ReferralAccessRepository.casesWithExclusions",
+        List.of(),
         "PublicReferralRepository.find",
         List.of("R-2"),
         "PublicReferralRepository.content",

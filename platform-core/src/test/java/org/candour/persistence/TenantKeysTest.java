@@ -48,6 +48,7 @@ class TenantKeysTest {
    */
   private static final Map<String, String> NAMES_WITHOUT_REFERENCE =
       Map.ofEntries(
+          Map.entry("referral_draft.person", "empty for a visitor"),
           Map.entry("public_referral.case_id", "null until a case accepts the referral"),
           Map.entry("sign_in_session.person", "sign-in precedes the choice of a partnership"),
           Map.entry(

@@ -103,13 +103,16 @@ class BundledFrameworkContentTest {
         BundledFrameworks.framework(partnership).version());
   }
 
-  /** Apart from national rules, ids come from the inventory of each partnership's documents. */
+  /**
+   * Apart from national rules and suggested practice, ids come from the inventory of each
+   * partnership's documents.
+   */
   @ParameterizedTest
   @MethodSource("shipped")
   void has_no_rule_that_the_inventory_does_not_know(PartnershipId partnership) {
     Set<String> unknown = new TreeSet<>(BundledFrameworks.framework(partnership).rules().keySet());
     unknown.removeAll(inventory());
-    unknown.removeIf(id -> id.startsWith("NA-"));
+    unknown.removeIf(id -> id.startsWith("NA-") || id.startsWith("SP-"));
     assertEquals(Set.of(), unknown);
   }
 

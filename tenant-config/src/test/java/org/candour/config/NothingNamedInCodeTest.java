@@ -30,6 +30,10 @@ class NothingNamedInCodeTest {
   /** Ids of bodies that are also everyday technical terms. Their full names are still checked. */
   private static final Set<String> TECHNICAL_TERMS = Set.of("delivery", "assurance", "csp");
 
+  /** The product's own concepts, which a bundled review type also has as its id or name. */
+  private static final Set<String> CONCEPT =
+      Set.of("review led by another area", "led elsewhere", "joint review", "case referral");
+
   private static final Pattern CASE_LABEL = Pattern.compile("case (?<!\\wcase )(?=[A-Z_]+\\b)");
 
   @Test
@@ -73,7 +77,7 @@ class NothingNamedInCodeTest {
               framework.reviews().values().stream().flatMap(r -> Stream.of(r.id(), r.name())))
           .flatMap(all -> all)
           .map(name -> normalise(name).strip())
-          .filter(name -> !TECHNICAL_TERMS.contains(name))
+          .filter(name -> !TECHNICAL_TERMS.contains(name) && !CONCEPT.contains(name))
           .forEach(names::add);
     }
     return names;

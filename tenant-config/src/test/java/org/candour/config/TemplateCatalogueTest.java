@@ -183,6 +183,8 @@ class TemplateCatalogueTest {
   void is_varied_only_at_paths_that_it_has() throws IOException {
     YamlLayout whole =
         YamlLayout.of(TemplateCatalogue.current("children-and-adults").text()).orElseThrow();
+    YamlLayout examples =
+        YamlLayout.of(TemplateCatalogue.current("children-and-adults").examples()).orElseThrow();
     PolicyNode declared =
         YamlLayout.rootOf(
             Files.readString(
@@ -190,7 +192,7 @@ class TemplateCatalogueTest {
     assertThat(declared.items("variations"))
         .flatMap(variation -> variation.get("set").keysWith(variation.get("remove")))
         .isNotEmpty()
-        .allMatch(whole::has);
+        .allMatch(path -> whole.has(path) || examples.has(path));
   }
 
   @ParameterizedTest

@@ -93,6 +93,7 @@ public final class CaseCommandParser {
               Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
               Map.entry("agree", CaseCommandParser::agree),
               Map.entry("answer-record", CaseCommandParser::answerRecord),
+              Map.entry("pass-to-area", CaseCommandParser::passOn),
               Map.entry("set-aside", CaseCommandParser::setAside),
               Map.entry("correct", CaseCommandParser::correct),
               Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json))));
@@ -314,6 +315,11 @@ public final class CaseCommandParser {
         json.sequenceNumber("place"),
         json.oneOf("answer", RECORD_ANSWERS, RecordAnswered.Answer.RIGHT),
         json.optionalNarrative("text"));
+  }
+
+  private static CaseCommand passOn(JsonRequest json, Framework framework) {
+    return new ReviewCommand.PassOn(
+        json.text("area"), json.optionalText("theirReference"), json.day("agreed"));
   }
 
   private static CaseCommand setAside(JsonRequest json, Framework framework) {

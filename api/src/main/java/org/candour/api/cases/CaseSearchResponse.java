@@ -15,6 +15,7 @@ import org.candour.domain.time.EventTime;
 public record CaseSearchResponse(
     List<Row> cases,
     Optional<List<SearchResults.MeetingMatch>> meetings,
+    Optional<List<SearchResults.ReferralMatch>> referrals,
     Optional<Paging> paging,
     Optional<List<String>> notSearched)
     implements JsonResponse {
@@ -45,6 +46,7 @@ public record CaseSearchResponse(
     return new CaseSearchResponse(
         cases.rows().stream().map(CaseSearchResponse::row).toList(),
         Optional.of(results.meetings().rows()),
+        Optional.of(results.referrals().rows()),
         Optional.of(
             new Paging(
                 cases.number(),
@@ -58,6 +60,7 @@ public record CaseSearchResponse(
   public static CaseSearchResponse of(List<ListRows.CaseRow> rows) {
     return new CaseSearchResponse(
         rows.stream().map(CaseSearchResponse::row).toList(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

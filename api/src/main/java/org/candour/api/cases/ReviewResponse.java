@@ -24,6 +24,7 @@ import org.candour.engine.tasks.VisibleTask;
  * @param agency the referring agency
  * @param closed what ended the review, which may simply be its last step
  * @param prohibits what is prohibited in this review for such a case
+ * @param warnings the policy's warnings about its referral
  * @param nationalDeadline the national Panel's date, if a late referral has made it earlier than
  *     the local one
  * @param progress its stage, outcome and clock; empty unless the caller reads it in full
@@ -39,6 +40,7 @@ public record ReviewResponse(
     List<OfferResponse> next,
     Optional<ClosedResponse> closed,
     List<ReasonResponse> prohibits,
+    List<String> warnings,
     Optional<NationalDeadlineResponse> nationalDeadline,
     Optional<ProgressResponse> progress) {
 
@@ -90,6 +92,7 @@ public record ReviewResponse(
         review.offers().stream().map(OfferResponse::of).toList(),
         review.ended().map(ClosedResponse::of),
         ReasonResponse.all(review.prohibited()),
+        view.referralWarnings(review),
         view.nationalDeadline(review).map(NationalDeadlineResponse::of),
         view.reads(review.review()) && view.toDeclare().isEmpty()
             ? Optional.of(

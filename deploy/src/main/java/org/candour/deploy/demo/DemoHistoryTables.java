@@ -163,7 +163,7 @@ final class DemoHistoryTables {
             review.reference(),
             lesson.path("recommendations").get(wording).asText(),
             action.path("action").asText(),
-            framework.policyAgencies().stream()
+            framework.localAgencies().stream()
                 .filter(agency -> agency.tags().contains(action.path("agency").asText()))
                 .map(Agency::name)
                 .findFirst()

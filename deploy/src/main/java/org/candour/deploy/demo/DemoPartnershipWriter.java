@@ -91,6 +91,7 @@ public class DemoPartnershipWriter {
         DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
         new DemoPublicReferrals(
                 casework.referralInbox(),
+                casework.lists(),
                 new PublicReferralService(nested, cache, clock, files),
                 clock)
             .seed(manager);

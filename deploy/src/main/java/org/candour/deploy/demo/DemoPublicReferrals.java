@@ -6,19 +6,26 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.cases.referral.AddReferralParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.work.worklist.ListService;
 import org.candour.config.calendar.BankHolidays;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.LondonTime;
 
-/** Turns on a demo partnership's public referral form, and sends the referrals that wait in it. */
+/** Turns on a demo partnership's public referral form, and sends its referrals. */
 record DemoPublicReferrals(
-    ReferralInboxService inbox, PublicReferralService referrals, InstantSource clock) {
+    ReferralInboxService inbox,
+    ListService lists,
+    PublicReferralService referrals,
+    InstantSource clock) {
   void seed(TenantUser manager) {
     DemoScriptRunner.requireSuccess(inbox.turn(manager, true, CommandOptions.now()));
     String partnership = manager.partnership().value();
@@ -32,7 +39,28 @@ record DemoPublicReferrals(
           JsonRequest.of((ObjectNode) dates.resolve(item.path("referral"), Map.of()));
       ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
       json.validate();
-      DemoScriptRunner.requireSuccess(referrals.send(partnership, referral, Optional::empty));
+      if (item.get("add") instanceof ObjectNode add) {
+        for (ListRows.CaseRow earlier :
+            lists
+                .referredBefore(manager, new Facts(referral.facts()).meaning(framework.meanings()))
+                .stream()
+                .limit(1)
+                .toList()) {
+          JsonRequest choices = JsonRequest.of(add.deepCopy().put("case", earlier.reference()));
+          DemoScriptRunner.requireSuccess(
+              inbox.execute(
+                  manager,
+                  AddReferralParser.parse(send(partnership, referral), choices),
+                  CommandOptions.now()));
+        }
+      } else {
+        send(partnership, referral);
+      }
     }
+  }
+
+  private String send(String partnership, ReferralCommand.Refer referral) {
+    return DemoScriptRunner.requireSuccess(referrals.send(partnership, referral, Optional::empty))
+        .reference();
   }
 }

@@ -3,9 +3,11 @@ package org.candour.deploy.jobs;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.candour.application.cases.notes.NoteService;
+import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.meetings.RecurringDutyProjector;
@@ -28,6 +30,7 @@ public class HourlyMaintenanceJob extends SweepJob {
   private final ErasureCleanup erasureCleanup;
   private final NoteService noteService;
   private final FormDraftService formDrafts;
+  private final ReferralDraftService referralDrafts;
   private final MailService mailService;
   private final PartnershipService partnershipService;
 
@@ -43,6 +46,7 @@ public class HourlyMaintenanceJob extends SweepJob {
       ErasureCleanup erasureCleanup,
       NoteService noteService,
       FormDraftService formDrafts,
+      ReferralDraftService referralDrafts,
       MailService mailService,
       PartnershipService partnershipService,
       Config config) {
@@ -51,6 +55,7 @@ public class HourlyMaintenanceJob extends SweepJob {
     this.erasureCleanup = erasureCleanup;
     this.noteService = noteService;
     this.formDrafts = formDrafts;
+    this.referralDrafts = referralDrafts;
     this.mailService = mailService;
     this.partnershipService = partnershipService;
     this.sentRetention = Duration.ofDays(config.getValue("candour.sent.kept", Long.class));
@@ -67,12 +72,18 @@ public class HourlyMaintenanceJob extends SweepJob {
   }
 
   @Override
+  protected List<PartnershipId> otherChanges(Instant now) {
+    return referralDrafts.partnershipsWithExpired();
+  }
+
+  @Override
   protected Instant visit(PartnershipActivity activity, Instant now) {
     PartnershipId partnership = activity.partnership();
     erasureCleanup.run(partnership);
     recurringDuties.rebuild(partnership);
     noteService.purgeLeavers(partnership);
     formDrafts.purgeExpired(partnership);
+    referralDrafts.purgeExpired(partnership);
     mailService.purge(partnership, sentRetention);
     partnershipService.backfillCaseProjections(partnership);
     partnershipService.refreshTasks(partnership);

@@ -117,7 +117,9 @@ class RestoredDatabaseTest {
         KENT,
         List.of(
             InitialAppointment.ofPost(
-                UNIT.person(), "Hannah", "county-council", "partnership-manager")));
+                UNIT.person(), "Hannah", "county-council", "partnership-manager"),
+            InitialAppointment.ofPost(
+                new PersonId("idris"), "Idris", "county-council", "partnership-manager")));
     kept = refer(from, NIGHT);
     attach();
     done(
@@ -145,8 +147,9 @@ class RestoredDatabaseTest {
         List.of(
             later.execute(new DeclineReferral(waiting, "Another area.")),
             later.execute(new HoldReferral(held, false, "Settled.")));
-    later.execute(new EraseReferral(waiting, "They asked."));
-    later.execute(new EraseReferral(held, "They asked."));
+    var colleague = new KentReferrals(from, new TenantUser(KENT, new PersonId("idris")), DAY);
+    colleague.execute(new EraseReferral(waiting, "They asked."));
+    colleague.execute(new EraseReferral(held, "They asked."));
     done(
         from.at(DAY)
             .retention()

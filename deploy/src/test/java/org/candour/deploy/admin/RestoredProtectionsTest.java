@@ -22,6 +22,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AppointmentCommand;
@@ -57,6 +61,7 @@ import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -108,6 +113,7 @@ class RestoredProtectionsTest {
   private static String kept;
   private static String lost;
   private static String lostMatter;
+  private static String waiting;
 
   /** The services of one node. Each has its own handle on the directory. */
   private record Node(InstallationFixture installation, Store store, Casework services) {
@@ -326,6 +332,7 @@ class RestoredProtectionsTest {
             Optional.of("council"),
             Optional.empty(),
             Map.of("known", new Value.Text("His phone is watched."))));
+    waiting = referInPublic();
     backup = live.backUp();
 
     live.breakLog();
@@ -340,6 +347,27 @@ class RestoredProtectionsTest {
         live.log(), "entry cut 1 ab 2026-01-01T00:00:00Z {\"kind\":", StandardOpenOption.APPEND);
     protectWithoutSigning(Node.on(live.installation()));
     InstallationFixture.copy(live.installation().heads(), logAtCrash());
+  }
+
+  private static String referInPublic() {
+    done(live.services().referralInbox().turn(MO, true, CommandOptions.now()));
+    var referral =
+        new ReferralCommand.Refer(
+            "appraisal",
+            "council",
+            Map.of("child-name", new Value.Text("Nia Alder")),
+            Map.of(
+                Referrer.NAME,
+                new Value.Text("Jo Penn"),
+                Referrer.EMAIL,
+                new Value.Text("jo@example.org"),
+                Referrer.TELEPHONE,
+                new Value.Text("01632 960 555")));
+    var files =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    return done(new PublicReferralService(live.store(), cache(), InstantSource.system(), files)
+            .send("north", referral, ReferralFileStore.Uploads.of(List.of())))
+        .reference();
   }
 
   private static void appointWorker(String id) {
@@ -425,6 +453,19 @@ class RestoredProtectionsTest {
       assertThat(Family.of(history, Instant.MAX).member(MOTHER).orElseThrow().doNotContact())
           .isTrue();
       assertThat(restored.services().retention().list(MO).orElseThrow().held()).hasSize(1);
+      assertThat(
+              restored
+                  .services()
+                  .referralInbox()
+                  .view(MO, waiting)
+                  .orElseThrow()
+                  .sent()
+                  .orElseThrow()
+                  .parts()
+                  .toString())
+          .contains("Jo Penn")
+          .doesNotContain("Nia");
+      assertThat(restored.services().referralInbox().view(user("uncle"), waiting)).isEmpty();
       assertThat(restored.tasks(MO)).extracting(LostPeriod::logComplete).containsExactly(true);
       String task = restored.tasks(MO).get(0).restore();
       assertThat(restored.services().restoreTasks().view(MO, task).orElseThrow().items())

@@ -32,8 +32,9 @@ class OneMechanismTest {
   @Test
   void only_the_form_flow_turns_a_failed_command_into_a_page() {
     assertThat(classes(WEB, uses(FailureReasons.class)))
-        .as("an upload collects the reasons for each of its files")
-        .containsExactlyInAnyOrder("FormFlow", "FileUploadHandler");
+        .as(
+            "an upload collects the reasons for each of its files, and a referral keeps them across a redirect")
+        .containsExactlyInAnyOrder("FormFlow", "FileUploadHandler", "ReferralJourney");
     assertThat(classes(WEB, calls(PageResponses.class, "render")))
         .containsExactlyInAnyOrder("FormFlow", "PageResponses");
     assertThat(classes(WEB, calls(ErrorSummary.class, "of"))).containsExactly("FormView");

@@ -50,6 +50,7 @@ class WaysOutTest {
             "JournalCopies",
             "ProtectionBackfill",
             "ProtectionRepeater",
+            "ReferralCopies",
             "ReferredTextService",
             "RestoreEntryWriter");
   }

@@ -28,7 +28,8 @@ import org.candour.persistence.jpa.JdbcUrl;
 
 /**
  * One partnership of 500 cases on a fixed working day, copied from the demo, whose pages are opened
- * with cold case caches. It has open and overdue actions, imported history and one referred text.
+ * with cold case caches. It has open and overdue actions, imported history, 200 waiting referrals
+ * and one referred text.
  */
 final class BudgetPartnership implements AutoCloseable {
   static final int CASES = 500;
@@ -62,6 +63,7 @@ final class BudgetPartnership implements AutoCloseable {
           demo.installation.store(), PartnershipCopier.partnership(COPY));
     }
     copyReferredText();
+    fillReferralInbox();
     updateStatistics();
     DatabaseLogin runtime = database.runtime();
     store =
@@ -89,6 +91,18 @@ final class BudgetPartnership implements AutoCloseable {
           ("insert into disclosure_task (partnership, subject, place, case_id, body, person)"
                   + " select '%s', subject, place, case_id, body, person from disclosure_task"
                   + " where person = '' order by subject desc limit 1")
+              .formatted(PartnershipCopier.partnership(COPY).value()));
+    }
+  }
+
+  private void fillReferralInbox() throws SQLException {
+    try (Connection connection = database.connect()) {
+      PartnershipCopier.execute(
+          connection,
+          ("insert into public_referral (partnership, reference, review_type, framework,"
+                  + " received_at, state, held, matched, reason) select partnership, concat('R-', seq),"
+                  + " 'rapid', max(version), '2026-06-01', 'WAITING', false, true, ''"
+                  + " from framework, seq_1_to_200 where partnership = '%s' group by partnership, seq")
               .formatted(PartnershipCopier.partnership(COPY).value()));
     }
   }

@@ -12,6 +12,7 @@ import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.candour.deploy.launch.TestClock;
@@ -110,14 +111,11 @@ public record BrowserUser(Page page, String partnership) {
 
   /** Refers a case that was received some days ago and ends on the case page. */
   public String refers(String type, String agency, LocalDate received, Map<String, String> facts) {
-    open("/refer/" + type + "?kept=none"); // without a draft that another test left
-    page.locator("#agency").selectOption(agency);
-    facts(facts);
-    answersTheRest();
-    page.locator("#answer-family-none").all().forEach(box -> box.check(FORCED));
-    happened(received);
-    press("Continue");
-    press("Send the referral");
+    open("/refer/" + type);
+    Map<String, String> answers =
+        new HashMap<>(Map.of("agency", agency, "happened", received.toString()));
+    facts.forEach((id, value) -> answers.put("fact-" + id, value));
+    ReferralDriver.answeringAll(this, answers).send();
     assertShows("The review has started");
     return page.url().replaceAll("(/declare)?(\\?.*)?$", "");
   }

@@ -45,7 +45,7 @@ class CaseClosureIT extends BrowserTest {
     String goesOn = referred(v, "Child Rowan");
     String twice = referred(v, "Child Rowan or Rowen");
     page.navigate(twice + "/manage");
-    page.locator("a:has-text('opened by mistake')").click();
+    page.locator("a:has-text('Close this case')").click();
     v.press("Continue");
     v.assertShows("Enter why the case was opened by mistake");
     page.locator("#instead").fill("case " + reference(goesOn).toLowerCase(Locale.UK));
@@ -81,10 +81,10 @@ class CaseClosureIT extends BrowserTest {
     v.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
     page.navigate(aCase + "/manage");
-    assertEquals(1, page.locator("a:has-text('opened by mistake')").count());
+    assertEquals(1, page.locator("a:has-text('Close this case')").count());
     v.signInAs("Imran Qureshi");
     page.navigate(aCase + "/manage");
-    assertEquals(0, page.locator("a:has-text('opened by mistake')").count());
+    assertEquals(0, page.locator("a:has-text('Close this case')").count());
     v.assertNotFound(aCase + "/set-aside");
   }
 }

@@ -21,29 +21,28 @@ class FamilyIT extends BrowserTest {
     BrowserUser user = new BrowserUser(page, "dudley");
     user.signInAs("Angela Dunn");
     user.open("/refer/child-rapid-review");
-    user.answer("agency", "dudley-council");
-    user.facts(
-        Map.of(
-            "child-name",
-            "Isla Thornbury",
-            "abuse",
-            "suspected",
-            "died",
-            "no",
-            "seriously-harmed",
-            "yes"));
-    user.answersTheRest();
-    page.locator("summary", new Page.LocatorOptions().setHasText("Add a family or household"))
-        .click();
+    ReferralDriver referral =
+        ReferralDriver.answeringAll(
+            user,
+            Map.of(
+                "agency",
+                "dudley-council",
+                "fact-child-name",
+                "Isla Thornbury",
+                "fact-abuse",
+                "suspected",
+                "fact-died",
+                "no",
+                "fact-seriously-harmed",
+                "yes"));
+    referral.continueTo("family");
+    user.press("Add a family or household member");
     user.answer("relative-1-name", "Gemma Thornbury");
     user.answer("relative-1-relationship", "mother");
-    assertThat(page.locator(".app-relative:visible").count())
-        .as("one more is offered")
-        .isEqualTo(2);
+
     assertAccessible(page);
     screenshot(page, "family-referral");
-    user.press("Continue");
-    user.press("Send the referral");
+    referral.send();
 
     follow(page, "Family and chronology");
     follow(page, "Add a person");

@@ -81,14 +81,10 @@ class NewPartnershipIT extends BrowserTest {
 
     jos.locator("main a:has-text('Refer a case')").click();
     jos.locator("main a[href*='/refer/rapid-review']").first().click();
-    Map.of("agency", "council", "fact-abuse", "suspected", "fact-died", "yes")
-        .forEach(
-            (field, value) -> {
-              jo.answer(field, value);
-              fields.incrementAndGet();
-            });
-    jo.press("Continue");
-    jo.press("Send the referral");
+    Map<String, String> answers =
+        Map.of("agency", "council", "fact-abuse", "suspected", "fact-died", "yes");
+    fields.addAndGet(answers.size());
+    new ReferralDriver(jo, answers, jo::press).send();
     jo.assertShows("The review has started");
     System.out.println(
         String.format(

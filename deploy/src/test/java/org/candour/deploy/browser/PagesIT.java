@@ -266,48 +266,22 @@ class PagesIT extends BrowserTest {
     @Test
     void without_scripts_says_what_is_missing_keeps_the_answers_and_begins_a_case() {
       Page page = pageWithoutJavaScript();
-      enter(page, 0);
-      page.navigate(page.url().replace("/work", "/refer"));
-      page.locator(".app-rows a").first().click();
-      page.locator("button[value=check]").click();
+      BrowserUser user = new BrowserUser(page, "mk-together");
+      user.signInAs("Grace Adeyemi");
+      user.open("/refer/child-rapid-review");
+      user.answer("agency", "");
+      user.press("Continue");
+      user.assertShows("There is a problem");
       assertTrue(page.title().startsWith("Error: "), page.title());
       assertFalse(page.locator(".govuk-error-summary li").all().isEmpty());
-      fill(page);
       screenshot(page, "referral");
-      page.locator("button[value=check]").click();
-      page.waitForSelector("button[value=send]");
-      page.locator("button[value=send]").click();
+      ReferralDriver.answeringAll(
+              user,
+              Map.of("agency", "tvp", "fact-abuse", "suspected", "fact-seriously-harmed", "yes"))
+          .send();
       page.waitForURL("**?done=referred*");
       assertTrue(page.content().contains("The review has started"));
       screenshot(page, "case");
-    }
-
-    /** Answers every visible question with its first option, a fixed date or some text. */
-    private void fill(Page page) {
-      page.locator("#agency")
-          .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(1));
-      page
-          .locator("form.app-form fieldset:has(.govuk-radios) >> input[type=radio][id]")
-          .all()
-          .stream()
-          .filter(r -> !r.getAttribute("name").equals("basis"))
-          .filter(r -> r.locator("xpath=ancestor::details[not(@open)]").count() == 0)
-          .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
-          .forEach(r -> r.check(new Locator.CheckOptions().setForce(true)));
-      for (String part : List.of("day", "month")) {
-        page.locator("form.app-form input[name^=fact-][name$=-" + part + "]")
-            .all()
-            .forEach(f -> f.fill("2"));
-      }
-      page.locator("form.app-form input[name^=fact-][name$=-year]")
-          .all()
-          .forEach(f -> f.fill("2026"));
-      page.locator("form.app-form textarea[name^=answer-]")
-          .all()
-          .forEach(f -> f.fill("Invented words."));
-      page.locator("form.app-form input[type=text][name^=answer-]")
-          .all()
-          .forEach(f -> f.fill("Invented words"));
     }
   }
 

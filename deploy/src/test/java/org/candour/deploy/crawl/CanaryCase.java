@@ -232,6 +232,11 @@ final class CanaryCase {
         .orElseThrow(() -> new IllegalStateException("No entry holds " + canary));
   }
 
+  /** Posts as a user who has no role in the story. */
+  void postAs(String person, String url, String body) {
+    TenantTestData.post(users.signedIn(person), url, body);
+  }
+
   JsonNode onCase(Role role, String body, Object... values) {
     return post(role, caseUrl() + "/entries", body, values);
   }

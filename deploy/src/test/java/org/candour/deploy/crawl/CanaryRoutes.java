@@ -156,6 +156,9 @@ final class CanaryRoutes {
     if (path.contains("/scrutiny/audits/") && (name.equals("reference") || name.equals("place"))) {
       return name.equals("place") ? List.of("1") : subject.ids("scrutiny audit");
     }
+    if (path.contains("/refer/") && (name.equals("draft") || name.equals("section"))) {
+      return List.of(name.equals("draft") ? "0".repeat(26) : "you");
+    }
     if (path.contains("{referral}") && name.equals("file")) {
       return subject.ids("referral file");
     }
@@ -243,6 +246,8 @@ final class CanaryRoutes {
       return subject.ids("entry");
     } else if (path.contains("/{agency}/proposals/")) {
       return subject.ids("proposal entry");
+    } else if (path.contains("/referrals/{place}")) {
+      return subject.ids("referral entry");
     } else if (path.contains("/samples/")) {
       return subject.ids("sample");
     } else if (path.contains("/arrivals/")) {

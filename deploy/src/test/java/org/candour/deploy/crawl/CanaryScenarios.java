@@ -117,7 +117,7 @@ final class CanaryScenarios {
         business::publishMeeting,
         business::openMatter,
         business::draftReports,
-        new CanaryPublicReferrals(mk)::store,
+        new CanaryPublicReferrals(mk, "martin-ellery")::store,
         new CanaryLearning(mk)::course);
     return mk;
   }

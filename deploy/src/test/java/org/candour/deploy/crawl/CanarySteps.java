@@ -43,6 +43,9 @@ final class CanarySteps {
     subject.get(UNIT, subject.caseUrl()).path("papers").findValuesAsText("paper").stream()
         .distinct()
         .forEach(paper -> subject.remember("paper", paper));
+    subject.remember(
+        "referral entry",
+        subject.get(UNIT, subject.caseUrl() + "/referrals").at("/referrals/0/place").asText());
     subject.remember("entry", subject.entryWith(Canary.SUBJECT_NAME).path("place").asText());
     recordFamily();
   }

@@ -85,7 +85,10 @@ record CrawlResponse(int status, String head, String body) {
   }
 
   private static String normalised(String text) {
-    String anyWindow = WINDOW.matcher(text).replaceAll("$1a window");
+    String anyWindow =
+        WINDOW
+            .matcher(text.replaceAll("(/refer/[^/]+/)[a-z0-9]{26}", "$1a-draft"))
+            .replaceAll("$1a window");
     String decoded = FORM_QUERY.matcher(anyWindow).replaceAll(CrawlResponse::decodedQuery);
     String named = MOMENT.matcher(KEY.matcher(decoded).replaceAll("a key")).replaceAll("a moment");
     String unended = ENDS.matcher(named).replaceAll("the end of the session");

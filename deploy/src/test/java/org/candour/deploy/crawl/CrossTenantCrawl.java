@@ -146,7 +146,7 @@ final class CrossTenantCrawl {
     CrawlRequest crawlRequest = asked.with(other.values());
     usual.expectNotFound(user, crawlRequest, findings.send(user, crawlRequest, hidden));
     note(asked.path(), other);
-    if (asked.path().stream().anyMatch(n -> !n.equals("partnership") && isForeign(n, other))) {
+    if (storedIds(asked).stream().anyMatch(n -> !n.equals("partnership") && isForeign(n, other))) {
       CrawlValues mixed = other.values().with("partnership", home.partnership());
       CrawlRequest inOurs = asked.with(mixed, other.values(), Set.of());
       CrawlResponse answer = findings.send(user, inOurs, hidden);
@@ -157,12 +157,20 @@ final class CrossTenantCrawl {
       // a user without the permission is refused whichever record they name, even a non-existent
       // one
       boolean notTheirs = answer.status() == 403;
-      if (!notTheirs && asked.path().stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
+      if (!notTheirs
+          && storedIds(asked).stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
         usual.expectNotFound(user, inOurs, answer);
       } else {
         compare(user, asked, answer, inOurs, mixed, other);
       }
     }
+  }
+
+  /** Any id starts an empty referral for whoever uses it, so it names no tenant's record. */
+  private static List<String> storedIds(CrawlEndpoint asked) {
+    return asked.path().stream()
+        .filter(name -> !(name.equals("draft") && asked.template().contains("/refer/")))
+        .toList();
   }
 
   /** Tests an own URL that contains framework ids that only the other tenant has. */
@@ -175,7 +183,7 @@ final class CrossTenantCrawl {
       TenantTestData other) {
     CrawlValues never = mixed;
     CrawlResponse expected = answer;
-    for (String name : asked.path()) {
+    for (String name : storedIds(asked)) {
       if (!name.equals("partnership") && isForeign(name, other)) {
         String foreignValue = mixed.of(asked.what(), name);
         String madeUp = CrawlParameterKind.of(name).madeUp(foreignValue);

@@ -125,8 +125,10 @@ final class OwnTenantCrawl {
     all.sort(Comparator.comparing(asked -> !isOfSentMinutes(asked)));
     // once the first user has joined a partnership, the operator can no longer renew its link
     all.sort(Comparator.comparing(asked -> asked.template().matches("(/api)?/join.*")));
-    // closing a case as opened by mistake leaves nothing to request, so it comes last
-    all.sort(Comparator.comparing(asked -> asked.what().equals("recordOnCase set-aside")));
+    // closing a case leaves nothing to request, so it comes last
+    all.sort(
+        Comparator.comparing(
+            asked -> asked.what().matches("recordOnCase (set-aside|pass-to-area)")));
     return all;
   }
 
@@ -285,6 +287,13 @@ final class OwnTenantCrawl {
   private Optional<ScrapedForm> borrowedForm(String route) {
     if (route.equals("/kept/draft")) {
       return redirected("^.*/notes$", "/kept/draft");
+    }
+    if (route.endsWith("/refer/{type}")) {
+      return redirected("(/p/[^/]+/refer/[^/]+)/.*", "$1");
+    }
+    if (route.endsWith("/refer/{type}/{draft}/upload")) {
+      return redirected("(/p/[^/]+/refer/.*)/you$", "$1/upload")
+          .map(form -> new ScrapedForm(form.action(), form.fields(), form.from(), true));
     }
     if (route.endsWith("/lost-work")) {
       return redirected("/history/removal$", "/lost-work");

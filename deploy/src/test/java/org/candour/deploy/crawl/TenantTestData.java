@@ -267,6 +267,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     }
     all.put("seat", seen.at("/seats/0/id").asText());
     all.put("place", "2"); // the referral, which follows the opening of the case
+    all.put("referrals/{place}:place", "3");
     all.put("arrivals:place", arrival.path("place").asText());
     all.put("correct-attendance:place", arrival.path("place").asText());
     all.put("version", Integer.toString(newest(story)));
@@ -274,6 +275,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("problem", "refused");
     all.put("guide", "index");
     all.put("section", "analysis");
+    all.put("/refer/:section", "you");
+    all.put("/refer/:draft", "0".repeat(26));
+    all.put("/refer:errors", "true");
+    all.put("/refer:go", "next");
+    all.put("/refer:about", "adult");
     all.put("sections", "analysis");
     all.put("recordVersion", "1");
     all.put("restore", "none"); // the demo has not been restored
@@ -319,9 +325,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("knownAt", TestClock.now().toString());
     all.put("mode", "remote");
     all.put("reason", "A few words.");
+    all.put("area", "Northshire");
     all.put("matchReason", "Another person.");
     all.put("/erasure:entry", ""); // lists everything
-    for (String day : new String[] {"startsAt", "on", "until", "happened"}) {
+    for (String day : new String[] {"startsAt", "agreed", "on", "until", "happened"}) {
       all.put(day, "2026-11-16");
     }
     all.put("record-facts:facts", story.fact());
@@ -757,6 +764,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         post(unit, inbox + "/" + reference, "{'do': 'decline', 'reason': '" + mark + "'}");
     all.put("referral", reference);
     all.put("referrals", reference);
+    all.put(
+        "{referral}/add:referral",
+        post(
+                unit,
+                CanaryPublicReferrals.form(story.partnership()),
+                request.replace("Robin Vale", "Ellis Thorne"))
+            .path("reference")
+            .asText());
     all.put("listPublicReferrals:show", "declined");
     for (String where : List.of("getFileOfPublicReferral", "{referral}/files")) {
       all.put(where + ":file", declined.at("/files/0/id").asText());

@@ -42,7 +42,12 @@ class DemoPublicReferralsTest {
                   new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH]))));
       ReferralInboxService inbox = casework.referralInbox();
 
-      new DemoPublicReferrals(inbox, form, clock).seed(manager);
+      seeder.runScripts(dudley); // without documents, which the case to add to does not need
+      new DemoPublicReferrals(inbox, casework.lists(), form, clock).seed(manager);
+      assertThat(
+              inbox.list(manager, ReferralInbox.Filter.ACCEPTED, 1).orElseThrow().items().total())
+          .as("added to a case")
+          .isEqualTo(1);
 
       var waiting =
           inbox.list(manager, ReferralInbox.Filter.WAITING, 1).orElseThrow().items().rows();

@@ -357,7 +357,8 @@ class LearningTest {
     SharedLearning whole =
         done(answer(MANAGER, new SharingCommand.RemindAgenciesToShare(seen.id())));
     assertThat(whole.agencies())
-        .hasSize(whole.caller().framework().agencies().size())
+        .hasSize(whole.caller().framework().agencies().size() - 1)
+        .noneMatch(agency -> agency.agency().equals("other-areas"))
         .filteredOn(agency -> !agency.awaited())
         .extracting(SharedLearning.AgencyStatus::agency)
         .containsExactly("education");

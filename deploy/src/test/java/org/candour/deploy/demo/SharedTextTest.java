@@ -628,7 +628,7 @@ class SharedTextTest {
 
   private static List<ReferredText> referred(String reference) {
     return casework.referredTexts().list(UNIT).orElseThrow().stream()
-        .filter(text -> text.matched().equals(reference))
+        .filter(text -> text.matched().reference().equals(reference))
         .toList();
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -179,7 +180,7 @@ class AttacksIT extends AbstractHttpTestCase {
   void a_tenant_role_or_status_that_is_posted_to_a_page_is_ignored() {
     RawHttpUser team = businessUnit();
     String form = "/p/mk-together/refer/child-rapid-review";
-    team.get(form);
+    formAt(team, form);
     RawHttpResponse made =
         team.post(
             form,
@@ -278,7 +279,7 @@ class AttacksIT extends AbstractHttpTestCase {
             "/p/mk-together/meetings/call",
             item)) {
       List<String> fields = new ArrayList<>(List.of("basis", PLAIN, "why", PLAIN, "stage", "send"));
-      for (String name : fieldNames(team.get(form))) {
+      for (String name : fieldNames(formAt(team, form))) {
         fields.addAll(List.of(name, PLAIN));
       }
       RawHttpResponse answer = team.post(form, fields.toArray(String[]::new));
@@ -465,5 +466,11 @@ class AttacksIT extends AbstractHttpTestCase {
   private static String around(String log, String word) {
     int at = log.indexOf(word);
     return log.substring(Math.max(0, at - 300), Math.min(log.length(), at + 100));
+  }
+
+  /** A referral's URL redirects to its first section. */
+  private static RawHttpResponse formAt(RawHttpUser user, String path) {
+    RawHttpResponse page = user.get(path);
+    return page.header("Location").map(to -> user.get(URI.create(to).getPath())).orElse(page);
   }
 }

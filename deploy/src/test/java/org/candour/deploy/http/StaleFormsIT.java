@@ -51,24 +51,12 @@ class StaleFormsIT extends AbstractHttpTestCase {
                 "{'do': 'add-organisation', 'agency': 'education', 'name': '" + name + "'}")
             .body()
             .replaceFirst("(?s).*?\"id\":\"([^\"]+)\".*", "$1");
-    String audit =
-        done(
-                unit,
-                MK + "/matters/section-11-audit",
-                "{'answers': {'title': 'Invented', 'assessments-due': '"
-                    + TestClock.today().plusDays(9)
-                    + "'}}")
-            .body()
-            .replaceFirst("(?s).*?\"reference\":\"([^\"]+)\".*", "$1");
 
     assertKept(
         "/p/mk-together/organisations/details?organisation=" + organisation,
         "location",
         "Leafield");
-    assertKept(
-        "/p/mk-together/cases/" + audit + "/audit/questions",
-        "text-training",
-        "Staff are trained.");
+    assertKept(newAuditQuestions(), "text-training", "Staff are trained.");
   }
 
   @Test
@@ -85,13 +73,60 @@ class StaleFormsIT extends AbstractHttpTestCase {
     submit(open(page, "telephone"), Map.of("telephone", values(stale).get("telephone")));
   }
 
+  @Test
+  void does_not_undo_a_change_to_a_setting() {
+    assertKeptAndUndo("/p/mk-together/privacy/edit", "privacy-sharing", "The coroner.");
+    assertKeptAndUndo(
+        "/p/mk-together/people/reach?who=owen-pritchard", "telephone", "01632 960 803");
+  }
+
+  @Test
+  void shows_the_newer_of_a_draft_and_a_saved_answer_and_offers_the_other() {
+    String page = newAuditQuestions();
+    String field = "text-training";
+    FormElement closed = open(page, field);
+    FormElement other = open(page, field);
+    closed.attr("action", "/kept/draft");
+    assertThat(submit(closed, Map.of(field, "Ask the school")).status()).isEqualTo(204);
+
+    submit(other, Map.of(field, "Staff are trained."));
+
+    RawHttpResponse reopened = unit.get(page);
+    assertThat(values(form(reopened, field))).containsEntry(field, "Staff are trained.");
+    assertThat(reopened.body()).contains("Ask the school").doesNotContain("We saved your answers");
+
+    submit(closed, Map.of(field, "Governors are trained too."));
+    RawHttpResponse typedLater = unit.get(page);
+    assertThat(values(form(typedLater, field))).containsEntry(field, "Governors are trained too.");
+    assertThat(typedLater.body()).contains("Staff are trained.");
+  }
+
+  private String newAuditQuestions() {
+    String audit =
+        done(
+                unit,
+                MK + "/matters/section-11-audit",
+                "{'answers': {'title': 'Invented', 'assessments-due': '"
+                    + TestClock.today().plusDays(9)
+                    + "'}}")
+            .body()
+            .replaceFirst("(?s).*?\"reference\":\"([^\"]+)\".*", "$1");
+    return "/p/mk-together/cases/" + audit + "/audit/questions";
+  }
+
+  private void assertKeptAndUndo(String page, String field, String value) {
+    String before = values(open(page, field)).get(field);
+    assertKept(page, field, value);
+    submit(open(page, field), Map.of(field, before));
+  }
+
   /** Changes a field in one copy of a form, then submits an older copy as it is. */
   private void assertKept(String page, String field, String value) {
     FormElement stale = open(page, field);
     assertThat(submit(open(page, field), Map.of(field, value)).status()).as(page).isIn(200, 303);
     assertThat(values(open(page, field))).as(page).containsEntry(field, value);
 
-    assertThat(submit(stale, Map.of()).status()).as(page).isLessThan(500);
+    assertThat(submit(stale, Map.of()).status()).as(page).isIn(200, 303, 409, 422);
 
     assertThat(values(open(page, field))).as(page).containsEntry(field, value);
   }

@@ -36,6 +36,8 @@ import org.candour.application.Casework;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.referral.PublicReferralService;
+import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
@@ -179,6 +181,10 @@ class IdleJobsTest {
                 casework.erasureCleanup(),
                 casework.notes(),
                 casework.formDrafts(),
+                new ReferralDraftService(
+                    casework.cases(),
+                    new PublicReferralService(store, cache, clock, storage),
+                    storage),
                 casework.mail(),
                 casework.partnerships(),
                 config),

@@ -23,12 +23,14 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.deploy.browser.ReferralDriver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -407,11 +409,15 @@ class KeycloakIT {
     private String form(Page page) {
       page.navigate(HOME + "/refer");
       page.locator(".app-rows a").first().click();
-      page.locator("form.app-form textarea").first().fill(TEXT);
-      page.locator("input[name=fact-subject][value=child]").check();
       page.locator("#agency")
           .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(2));
+      referral(page).continueUntil(shown -> shown.locator("main textarea").count() > 0);
+      page.locator("main textarea").first().fill(TEXT);
       return page.url();
+    }
+
+    private ReferralDriver referral(Page page) {
+      return ReferralDriver.answeringAll(new BrowserUser(page, "mk-together"), Map.of());
     }
 
     /** Returns the authors of drafts. */
@@ -425,9 +431,9 @@ class KeycloakIT {
       signIn(page, "ann");
       page.waitForURL("**/work");
       String form = form(page);
-      String agency = page.locator("#agency").inputValue();
+
       service.age("31");
-      page.locator("button[value=check]").click();
+      page.locator("button[value=next]").click();
       page.waitForURL("**/session-ended?form=draft**");
       screenshot(page, "session-ended-kept");
       AccessibilityChecker.assertNoViolations(page);
@@ -435,17 +441,14 @@ class KeycloakIT {
       press(page, "Sign in");
       page.waitForURL(form);
       assertTrue(page.url().startsWith(form), page.url());
-      assertEquals(TEXT, page.locator("form.app-form textarea").first().inputValue());
-      assertEquals(agency, page.locator("#agency").inputValue());
+      assertEquals(TEXT, page.locator("main textarea").first().inputValue());
+
       screenshot(page, "kept-refilled");
       AccessibilityChecker.assertNoViolations(page);
       assertTrue(
           savedForms().contains(KeycloakBackedService.ANN), "nothing was sent by looking at it");
-      page.locator("button[value=check]").click();
-      page.locator("h1:has-text('Check your answers')").waitFor();
+      referral(page).continueTo("check");
       assertTrue(main(page).contains("Alex was seen “on Monday” & <nobody> answered"), main(page));
-      page.navigate(form);
-      press(page, "Delete draft");
     }
 
     @Test
@@ -455,7 +458,7 @@ class KeycloakIT {
       page.waitForURL("**/work");
       form(page);
       service.age("31");
-      page.locator("button[value=check]").click();
+      page.locator("button[value=next]").click();
       page.waitForURL("**/session-ended?form=draft**");
       leave(page);
       signIn(page, "ann");
@@ -486,7 +489,7 @@ class KeycloakIT {
       other.waitForURL("**/signed-out*");
       signIn(other, "bob");
       other.waitForURL("**/work");
-      page.locator("button[value=check]").click();
+      page.locator("button[value=next]").click();
       page.getByText("This form can no longer be sent").first().waitFor();
     }
 

@@ -22,7 +22,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.IdentifierMatch;
 import org.candour.application.common.store.publication.ReleaseRow;
@@ -74,7 +73,7 @@ class PublicationTest {
     review.signedOff("Nia Alder was seven.", "whole");
 
     assertThat(withBoard.casework.referredTexts().list(withBoard.user("mo")).orElseThrow())
-        .extracting(ReferredText::matched)
+        .extracting(text -> text.matched().reference())
         .containsExactly(withBoard.reference);
     assertThat(review.casework.referredTexts().list(review.user("mo")).orElseThrow()).isEmpty();
   }

@@ -39,6 +39,12 @@ record Amendments(World world, String reference) {
     world.tally().setAside(reference);
   }
 
+  void passOn() {
+    LocalDate today = world.clock().today();
+    execute(new ReviewCommand.PassOn("Eastshire", Optional.empty(), today));
+    world.tally().review(reference).passedOn = today;
+  }
+
   void restore() {
     execute(
         new CorrectionCommand.Correct(

@@ -56,11 +56,10 @@ final class CaseDiary {
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
     tallied.outcome = outcome.flatMap(CaseDiary::option);
     tallied.decided = finished(outcome.map(ReviewOutcome::decision).stream().toList());
-    tallied.limit = FirstLimit.of(review).map(FirstLimit::due).orElse(TalliedReview.NEVER);
+    followCalendar(state);
     tallied.limitMet = finished(underFirstLimit(review));
     tallied.signedOff = signedOff(review);
     tallied.closed = closed(review, today);
-    tallied.concerns = concerns(state, review);
     review.steps().stream()
         .filter(StepStatus::doneOutside)
         .forEach(status -> released(status.step(), finished(List.of(status))));
@@ -172,5 +171,12 @@ final class CaseDiary {
         .map(acts::get)
         .or(() -> status.met().map(EventTime::day))
         .orElse(tallied.received);
+  }
+
+  /** A deadline at the next meeting moves with that meeting, even once the case is over. */
+  void followCalendar(CaseState state) {
+    ReviewStatus review = state.assessment().reviews().get(0);
+    tallied.limit = FirstLimit.of(review).map(FirstLimit::due).orElse(TalliedReview.NEVER);
+    tallied.concerns = concerns(state, review);
   }
 }

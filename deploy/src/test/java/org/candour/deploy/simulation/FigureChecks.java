@@ -57,6 +57,7 @@ final class FigureChecks {
 
   /** Checks only what every place counts with, back to the earliest import. */
   void checkCounting() {
+    followCalendar();
     TenantUser manager = world.cast().manager();
     ReviewSummaries summaries =
         world
@@ -78,6 +79,7 @@ final class FigureChecks {
 
   /** Sends the reports on the year and the quarter that have just ended. */
   void sendReports() {
+    followCalendar();
     for (int months : List.of(ReportPeriod.YEAR, ReportPeriod.QUARTER)) {
       reports.send(
           reading(world.cast().manager(), periods(months, since).get(1)), readers.scrutineer());
@@ -95,5 +97,13 @@ final class FigureChecks {
 
   private Reading reading(TenantUser reader, ReportPeriod period) {
     return new Reading(world.tally(), findings, "Figures", reader, period, Tally.Scope.ALL);
+  }
+
+  private void followCalendar() {
+    if (!world.framework().calendarsRead().isEmpty()) {
+      for (String reference : world.tally().cases()) {
+        world.tally().diary(reference).followCalendar(CaseState.read(world, reference));
+      }
+    }
   }
 }

@@ -63,8 +63,8 @@ final class JournalSight {
   }
 
   String status() {
-    if (state.assessment().mistake().isPresent()) {
-      return "opened-by-mistake";
+    if (state.assessment().closure().isPresent()) {
+      return state.assessment().mistake().isPresent() ? "opened-by-mistake" : "passed-on";
     }
     return state.assessment().concluded() ? "concluded" : "open";
   }

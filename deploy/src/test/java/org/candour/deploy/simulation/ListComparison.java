@@ -531,7 +531,9 @@ final class ListComparison {
       List<ReviewStatus> reviews = sight.reviews();
       boolean mustBeNamed =
           overview.changes().size() < MOST_CHANGES_IN_OVERVIEW
-              && reviews.stream().anyMatch(review -> review.opened().day().isAfter(since));
+              && reviews.stream()
+                  .filter(review -> !review.type().isLedElsewhere())
+                  .anyMatch(review -> review.opened().day().isAfter(since));
       if (everything.contains(reference)) {
         serve(Aspect.OVERVIEW, reference, "named");
       }

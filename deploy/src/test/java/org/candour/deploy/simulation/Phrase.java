@@ -10,6 +10,8 @@ record Phrase(Pattern pattern, List<Measure> measures) {
   static final List<Phrase> ALL =
       List.of(
           of("# referrals? received", Measure.REFERRALS),
+          of("# cases? passed to another area", Measure.PASSED_ON),
+          of("# reviews? led by another area", Measure.CONTRIBUTIONS),
           of("received # referral", Measure.REFERRALS),
           of("and closed #", Measure.CLOSED),
           of("# referrals? (was|were) still open", Measure.OPEN),

@@ -28,6 +28,7 @@ final class RewordedPolicy {
           "scrutineer",
           "independent-chair",
           "safeguarding-partner",
+          "outside-partnership",
           "referral",
           "yes",
           "no");

@@ -5,6 +5,7 @@ import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
@@ -28,6 +29,7 @@ record Services(
     PackPdfGenerator packGenerator,
     DeadlineRecalculator deadlines,
     PublicationService publications,
+    PublicReferralService publicForm,
     PartnershipProvisioner provisioner) {
 
   static Services on(Store store, LocalDate start) {
@@ -44,6 +46,7 @@ record Services(
         new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger()),
         new DeadlineRecalculator(store, cache, clock),
         new PublicationService(store, cache, clock, storage),
+        new PublicReferralService(store, cache, clock, storage),
         new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock));
   }
 

@@ -32,6 +32,7 @@ final class TalliedReview {
   LocalDate signedOff = NEVER;
   LocalDate published = NEVER;
   LocalDate closed = NEVER;
+  LocalDate passedOn = NEVER;
 
   /** The days on which each of a scrutineer's concerns arose. */
   Map<Measure, List<LocalDate>> concerns = Map.of();
@@ -51,6 +52,12 @@ final class TalliedReview {
 
   /** Whether a measure counts it in a period that has run until {@code end}. */
   boolean counts(Measure measure, ReportPeriod period, LocalDate end) {
+    if (!passedOn.equals(NEVER)) {
+      return measure == Measure.PASSED_ON && period.contains(passedOn);
+    }
+    if (type.isLedElsewhere()) {
+      return measure == Measure.CONTRIBUTIONS && period.contains(received);
+    }
     LocalDate concluded = Collections.min(List.of(signedOff, published));
     List<LocalDate> arose = concerns.getOrDefault(measure, List.of());
     return switch (measure) {
@@ -69,7 +76,9 @@ final class TalliedReview {
       case DEADLINE_MISSED, INQUORATE, DISSENT, OVERRIDDEN, EXTENDED ->
           arose.stream().anyMatch(period::contains);
       case DEADLINE_OVERDUE, UNANSWERED -> arose.stream().anyMatch(day -> !day.isAfter(end));
-      case ACTIONS_ON_TIME,
+      case PASSED_ON,
+          CONTRIBUTIONS,
+          ACTIONS_ON_TIME,
           ACTIONS_LATE,
           ACTIONS_COMPLETED,
           ACTIONS_OPEN,

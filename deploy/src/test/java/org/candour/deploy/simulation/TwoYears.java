@@ -63,6 +63,7 @@ final class TwoYears {
     planImports();
     planYearEnd();
     on(month(8), this::eraseEnded);
+    on(month(23), this::passOneOn);
     on(month(22), this::eraseEnded);
     for (int month = 0; month < MONTHS; month++) {
       on(month(month).plusDays(20), month == 18 ? checks::check : checks::checkCounting);
@@ -154,6 +155,12 @@ final class TwoYears {
           checks.sendReports();
           on(month(15), () -> imports.backdate(misdated, 10));
         });
+  }
+
+  private void passOneOn() {
+    String reference = simulation.refer(imports.types().get(0), Plot.Depth.SHALLOW);
+    simulation.drop(reference);
+    new Amendments(world, reference).passOn();
   }
 
   /** A published review cannot be erased. */

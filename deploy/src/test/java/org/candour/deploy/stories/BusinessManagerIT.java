@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Map;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.deploy.browser.ReferralDriver;
 import org.junit.jupiter.api.DisplayName;
 
 @DisplayName("A business manager takes a referral to its actions")
@@ -43,20 +44,21 @@ class BusinessManagerIT extends AbstractUserStory {
     job("Refer");
     tom.goesTo("Refer a case");
     tom.follows("Rapid Review (child)");
-    tom.answers(
-        Map.of(
-            "agency", "tvp",
-            "fact-subject", "child",
-            "fact-subject-name", "Child Hawthorn",
-            "fact-professional-aware", TODAY.toString(),
-            "fact-abuse", "suspected",
-            "fact-died", "no",
-            "fact-seriously-harmed", "yes",
-            "fact-place", "our-area",
-            "fact-looked-after", "no",
-            "answer-reason", "An infant has injuries that nobody can explain."));
-    tom.presses("Continue");
-    tom.presses("Send the referral");
+    new ReferralDriver(
+            tom.untracked(),
+            Map.of(
+                "agency", "tvp",
+                "fact-subject", "child",
+                "fact-subject-name", "Child Hawthorn",
+                "fact-professional-aware", TODAY.toString(),
+                "fact-abuse", "suspected",
+                "fact-died", "no",
+                "fact-seriously-harmed", "yes",
+                "fact-place", "our-area",
+                "fact-looked-after", "no",
+                "answer-reason", "An infant has injuries that nobody can explain."),
+            tom::presses)
+        .send();
     tom.reads("The review has started");
     job("");
     aCase = tom.url();

@@ -21,6 +21,7 @@ import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.disclosure.DisclosureGate;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
@@ -170,7 +171,7 @@ public record CaseCommandHandler(CommandContext context) {
         CommandContext.requireAccepted(
             Engine.validate(
                 context.data().asCaseFile(id, List.of()),
-                context.proposal(ReviewEventMapper.referralEvents(refer))));
+                context.proposal(ReferralEvents.of(refer))));
     if (context.data().cases().isMatter(refer.type())) {
       accepted = new DisclosureGate(context).pass(Optional.empty(), List.of(), accepted);
     }
@@ -198,7 +199,10 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private UpdatedCase create(
-      String id, List<JournalEntry> accepted, DerivedCase derived, CaseListener listener) {
+      String id, List<JournalEntry> first, DerivedCase opened, CaseListener listener) {
+    List<JournalEntry> accepted = new ArrayList<>(first);
+    accepted.addAll(new InheritedConflicts(context).after(opened));
+    DerivedCase derived = accepted.size() == first.size() ? opened : derived(id, accepted);
     Optional<MatterType> matter =
         derived.assessment().matter().flatMap(review -> review.type().matter());
     JournalWriter writer = context.writer();

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.journal.DerivedCase;
 import org.candour.application.common.journal.PersonalValueEraser;
+import org.candour.application.common.referral.ReferralMatcher;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
@@ -14,6 +16,7 @@ import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -36,6 +39,7 @@ record CaseEraser(CaseCommandHandler cases) {
             Engine.validate(
                 cases.context().data().asCaseFile(row.id(), journal),
                 cases.context().proposal(events).notBefore(journal.entries())));
+    new ReferralMatcher(ReferralSource.of(cases.context().request())).matchCase(row.id());
     Copies copies =
         new Copies(
             cases.context().request(),
@@ -49,6 +53,9 @@ record CaseEraser(CaseCommandHandler cases) {
                             ? erasure.erased().stream()
                             : Stream.empty())
                 .toList());
+    if (events.stream().noneMatch(RetentionEvent.RetentionEnded.class::isInstance)) {
+      copies = copies.includingReferrals();
+    }
     cases
         .context()
         .writer()

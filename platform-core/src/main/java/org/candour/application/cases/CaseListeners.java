@@ -22,6 +22,7 @@ final class CaseListeners {
           new ScrutinyReportCheck(),
           new ConfirmationProjector(),
           new LearningProjector(),
+          new ReferralMatchProjector(),
           (context, update) ->
               CommentNotifier.enqueue(
                   context, update.caseId(), update.appended(), update.journal(), update.after()),

@@ -14,6 +14,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.LoadedCase;
@@ -54,7 +55,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         command,
         options,
         Optional.empty(),
-        context -> new CaseLinkHandler(context.request()).linkNew(create(context, command), links),
+        context -> create(context, command, links),
         reference -> view(user, reference));
   }
 
@@ -72,7 +73,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
                 new CommandContext(request, options),
                 Ids.next(request.now()),
                 List.of(),
-                ReviewEventMapper.referralEvents(command)));
+                ReferralEvents.of(command)));
   }
 
   /** The same for another review in an existing case. */
@@ -116,6 +117,12 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         followedUp(context, new CaseCommandHandler(context).refer(command));
     return new CommandRunner.Written<>(
         viewOf(context.request(), created), created.row().reference());
+  }
+
+  /** The same, with links from the new case to others. */
+  public CommandRunner.Written<CaseView> create(
+      CommandContext context, ReferralCommand.Refer command, List<CaseLinkCommand.LinkCase> links) {
+    return new CaseLinkHandler(context.request()).linkNew(create(context, command), links);
   }
 
   /** Executes a command on a case. */

@@ -9,12 +9,14 @@ import java.util.Set;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
@@ -34,6 +36,8 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.validation.Journal;
@@ -272,19 +276,19 @@ public record CaseView(
       Optional<String> closed,
       boolean concluded) {}
 
-  /** Whether the reader may close the case as opened by mistake, or reopen it. */
+  /** Whether the reader may close the case, or reopen it. */
   public boolean canSetAside() {
     return caller.inBusinessUnit();
   }
 
-  /** Whether the reader may withdraw the notice that the case was opened by mistake. */
+  /** Whether the reader may withdraw the entry that closed the case. */
   public boolean canReopen() {
     return canSetAside() && erased().isEmpty();
   }
 
-  /** Whether the reader may close the case now as opened by mistake. */
+  /** Whether the reader may close the case now. */
   public boolean canSetAsideNow() {
-    return canSetAside() && assessment.mistake().isEmpty();
+    return canSetAside() && assessment.closure().isEmpty();
   }
 
   /**
@@ -342,18 +346,35 @@ public record CaseView(
     if (!review.agency().isEmpty()) {
       return framework().register().agencyName(review.agency());
     }
-    return Journal.of(history()).known().stream()
-        .filter(
-            known ->
-                known.event() instanceof ReviewEvent.ReviewOpened opened
-                    && opened.review().equals(review.review()))
+    return referrals().of(review.review()).stream()
+        .filter(CaseReferral::openedReview)
         .findFirst()
-        .flatMap(known -> Referrer.detail(known.event().answers(), Referrer.ORGANISATION))
+        .map(CaseReferral::from)
         .orElse(Referrer.UNLISTED);
+  }
+
+  /** Returns the case's referrals, as far as the reader may see them. */
+  public CaseReferrals referrals() {
+    return new CaseReferrals(Journal.of(history), frameworks.versions());
   }
 
   /** Returns the subjects as a chronology names them. */
   public SeenSubjects seenSubjects() {
     return SeenSubjects.of(family, history());
+  }
+
+  /** Returns the warnings that a review's referral was given, if the caller can read it. */
+  public List<String> referralWarnings(ReviewStatus review) {
+    List<String> advice =
+        review.type().referral().warnings().stream().map(ReferralWarning::advice).toList();
+    return history().stream()
+        .filter(
+            entry ->
+                entry.event() instanceof ReviewEvent.ReviewOpened opened
+                    && opened.review().equals(review.review()))
+        .flatMap(entry -> entry.verdict().marks().stream())
+        .map(EntryFlag::says)
+        .filter(advice::contains)
+        .toList();
   }
 }

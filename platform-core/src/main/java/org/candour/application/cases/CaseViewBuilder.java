@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseMeetingRow;
@@ -25,6 +26,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.family.Family;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
@@ -185,5 +187,39 @@ public record CaseViewBuilder(RequestContext request) {
     Assessment assessment =
         knownAt.map(at -> Engine.assess(opened.caseFile(), at, at)).orElse(opened.assessment());
     return ofCase(opened.row().id(), opened.journal(), assessment, opened.assessment());
+  }
+
+  /**
+   * Returns a referral as the case that it would open, with nothing hidden and nothing to do. Does
+   * not check access.
+   */
+  public CaseView ofReferral(UnacceptedReferral referral) {
+    CaseFile caseFile = referral.caseFile();
+    String reference = referral.row().reference();
+    Instant received = referral.row().received();
+    Assessment assessment = Engine.assess(caseFile, received, received);
+    Framework framework = framework(assessment);
+    return new CaseView(
+        request.caller(),
+        reference,
+        reference,
+        "Public referral " + reference,
+        framework,
+        request.data().history(),
+        assessment,
+        caseFile.journal(),
+        List.of(),
+        request.data().names(),
+        List.of(),
+        Family.of(caseFile.journal(), Instant.MAX).withFacts(assessment.facts(), framework),
+        new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Permissions(
+            List.of(),
+            List.of(),
+            Set.of(),
+            new CaseView.AccessManagement(false, 0),
+            List.of(),
+            List.of()),
+        "");
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,8 +10,8 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.form.PathwayQuestion;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.referrals.CaseReferral;
 
 /** What a case records about the death or harm. */
 public record Incident(Facts facts) {
@@ -41,10 +42,14 @@ public record Incident(Facts facts) {
 
   /** Returns the account in a referral's answers, or else its first narrative answer. */
   public static Optional<Account> account(
-      CaseView view, ReviewStatus review, Map<String, Value> referral) {
-    Facts answers = new Facts(referral).with(view.assessment().facts().values());
+      CaseView view, ReviewStatus review, CaseReferral referral) {
+    Map<String, Value> given = new HashMap<>(referral.facts());
+    given.putAll(referral.answers());
+    Facts answers =
+        new Facts(given)
+            .with(referral.openedReview() ? view.assessment().facts().values() : Map.of());
     return Stream.concat(
-            review.type().referral().questions().stream().map(PathwayQuestion::field),
+            referral.questions(review.type()),
             view.framework().facts().values().stream().filter(Incident::isAccount))
         .filter(field -> field.kind() == FieldKind.NARRATIVE)
         .filter(field -> answers.of(field.id()) instanceof Value.Text)

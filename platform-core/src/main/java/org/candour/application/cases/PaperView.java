@@ -53,7 +53,13 @@ public record PaperView(
       return hidden(view, Optional.of(paperStatus));
     }
     List<PaperSource> drawn =
-        Engine.paperSources(view.history(), review, paperStatus.paper(), now, view.seenSubjects());
+        Engine.paperSources(
+            view.history(),
+            review,
+            paperStatus.paper(),
+            now,
+            view.seenSubjects(),
+            view.frameworks());
     boolean partly =
         drawn.stream().anyMatch(paperSource -> view.redacted().contains(paperSource.sequence()))
             || view.unseen().stream()

@@ -1,11 +1,13 @@
 package org.candour.application.cases;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.candour.application.common.command.ReferralCommand;
+import java.util.Map;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 
@@ -21,7 +23,19 @@ public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJo
     if (command instanceof ReviewCommand.SetAside setAside) {
       return List.of(new SetAsideEventMapper(context).of(setAside));
     }
+    if (command instanceof ReviewCommand.PassOn passOn) {
+      return List.of(passedOn(passOn));
+    }
     throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  private static JournalEvent passedOn(ReviewCommand.PassOn passOn) {
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(ReviewEvent.CasePassedOn.AREA, new Value.Text(passOn.area()));
+    passOn
+        .theirReference()
+        .ifPresent(given -> answers.put(ReviewEvent.CasePassedOn.REFERENCE, new Value.Text(given)));
+    return new ReviewEvent.CasePassedOn(passOn.agreed(), answers);
   }
 
   private List<JournalEvent> opened(ReviewCommand.OpenReview openReview) {
@@ -40,18 +54,6 @@ public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJo
             openReview.type(),
             openReview.agency(),
             openReview.answers()));
-    return events;
-  }
-
-  public static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
-    List<JournalEvent> events = new ArrayList<>();
-    events.add(new ReviewEvent.CaseOpened(""));
-    if (!refer.facts().isEmpty()) {
-      events.add(new ReviewEvent.FactsRecorded(refer.facts()));
-    }
-    events.add(
-        new ReviewEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
-    refer.family().map(FamilyEventMapper::eventsFor).ifPresent(events::addAll);
     return events;
   }
 }

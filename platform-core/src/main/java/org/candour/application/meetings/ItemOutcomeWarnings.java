@@ -18,8 +18,7 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Explains why an item's outcome cannot be treated as decided: its record is unconfirmed, withdrawn
- * or disputed, or the case was opened by mistake. The reasons come from the case and are shown with
- * the item.
+ * or disputed, or the case was closed. The reasons come from the case and are shown with the item.
  */
 record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
 
@@ -40,9 +39,14 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
   }
 
   private List<String> warnings(ItemStanding item, LoadedCase file) {
-    if (file.assessment().mistake().isPresent()) {
+    if (file.assessment()
+        .closure()
+        .filter(closure -> closure.isMistake() || item.concluded().isEmpty())
+        .isPresent()) {
       return List.of(
-          "This case was closed because it was opened by mistake, so there is nothing to decide.");
+          "This case was closed because it was "
+              + file.assessment().closure().get().cause()
+              + ", so there is nothing to decide.");
     }
     return lastOutcome(item, file).map(known -> warnings(known, file)).orElse(List.of());
   }

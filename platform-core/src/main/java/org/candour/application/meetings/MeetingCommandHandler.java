@@ -1,7 +1,9 @@
 package org.candour.application.meetings;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
@@ -20,6 +22,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MeetingInvitationNotifier;
 import org.candour.domain.body.MeetingMode;
@@ -84,10 +87,30 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     PartnershipData.StoredJournal after = append(journal, entries);
     tx().meetings()
         .upsert(partnership(), new MeetingRow(body, meeting, startsAt.start(), "called", 0));
+    calendarChanged(startsAt.day());
     new RecurringDutyCalculator(partnership(), tx(), change().data(), now())
         .rebuildDeadlines(body, after);
     invitations().changed(body, meeting, after);
     return new UpdatedMeeting(after, meeting);
+  }
+
+  /**
+   * A deadline at the body's next meeting moves in concluded cases too, which the recalculation job
+   * leaves alone. Only those that were active after the previous meeting can be affected.
+   *
+   * @param day the earliest day that gained or lost a meeting
+   */
+  void calendarChanged(LocalDate day) {
+    List<LocalDate> meetings = change().data().calendar().meetings().get(body);
+    if (meetings != null) {
+      tx().repository(SummaryRepository.class)
+          .invalidateSince(
+              partnership(),
+              meetings.stream()
+                  .filter(day::isAfter)
+                  .max(Comparator.naturalOrder())
+                  .orElse(LocalDate.EPOCH));
+    }
   }
 
   MeetingInvitationNotifier invitations() {

@@ -1,6 +1,7 @@
 package org.candour.application.meetings;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ record MeetingRescheduler(
             work.partnership(),
             new MeetingRow(
                 work.body(), status.meeting(), startsAt.start(), state, status.items().size()));
+    work.calendarChanged(Collections.min(List.of(status.startsAt().day(), startsAt.day())));
     new RecurringDutyCalculator(work.partnership(), work.tx(), work.change().data(), work.now())
         .rebuildDeadlines(work.body(), after);
     work.invitations().changed(work.body(), status.meeting(), after);

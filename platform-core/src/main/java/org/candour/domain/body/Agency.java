@@ -24,6 +24,8 @@ public record Agency(
     Optional<String> follows,
     Optional<String> parent,
     Map<String, String> tookOver) {
+  private static final String OUTSIDE_PARTNERSHIP = "outside-partnership";
+
   public Agency {
     tags = Set.copyOf(tags);
     tookOver = Collections.unmodifiableMap(new LinkedHashMap<>(tookOver));
@@ -43,5 +45,10 @@ public record Agency(
   /** Returns whether it comes from the partnership's directory rather than its framework. */
   public boolean isOrganisation() {
     return parent.isPresent();
+  }
+
+  /** Returns whether it stands for neighbours, who take part only when they are named. */
+  public boolean isOutsidePartnership() {
+    return tags.contains(OUTSIDE_PARTNERSHIP);
   }
 }

@@ -8,10 +8,11 @@ import java.util.Set;
  * An individual school, surgery, trust or provider in a partnership's directory.
  *
  * @param id the permanent id, which is used wherever an agency id is
- * @param agency the id of the framework's agency that it is listed under
+ * @param agency the id of the framework's agency that it is listed under; empty for none
  * @param location the town or postcode that tells it from a namesake; may be empty
  * @param mailbox the team mailbox, which is notified of requests and reminders
  * @param archived whether it is no longer offered when agencies are asked
+ * @param referrer the first person who sent a referral for it through the public form
  */
 public record Organisation(
     String id,
@@ -20,7 +21,13 @@ public record Organisation(
     String location,
     Optional<String> mailbox,
     Optional<String> telephone,
-    boolean archived) {
+    boolean archived,
+    Optional<UnconfirmedContact> referrer) {
+  /**
+   * The details that a referrer gave. They grant nothing until the business unit makes the person a
+   * contact.
+   */
+  public record UnconfirmedContact(String name, String address, String telephone) {}
 
   public static final int MAX_NAME_LENGTH = 120;
   public static final int MAX_LOCATION_LENGTH = 60;
@@ -50,5 +57,10 @@ public record Organisation(
    */
   public Agency asAgency() {
     return new Agency(id, displayName(), Set.of(), Optional.empty(), Optional.of(agency));
+  }
+
+  /** Returns the heading for the organisations under an agency, or under none. */
+  public static String groupName(Register register, String agency) {
+    return agency.isEmpty() ? "Other organisations" : register.agencyName(agency);
   }
 }

@@ -85,4 +85,11 @@ public record Register(List<Agency> agencies, List<Post> posts) {
   public Set<String> tagsOf(String agencyId) {
     return agency(agencyId).map(Agency::tags).orElse(Set.of());
   }
+
+  /** Returns whether an agency, or the one that an organisation is listed under, is a neighbour. */
+  public boolean isOutsidePartnership(String id) {
+    return agency(agency(id).flatMap(Agency::parent).orElse(id))
+        .filter(Agency::isOutsidePartnership)
+        .isPresent();
+  }
 }

@@ -234,4 +234,15 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
                 word.charAt(0) == part.charAt(0)
                     && SearchNormaliser.matchesFuzzily(word, List.of(part)));
   }
+
+  /** Like {@link #mayBeSamePerson}, but needs a full name with no wrong letter. */
+  public boolean hasSameFullName(CaseSubject other) {
+    return mayBeSamePerson(other) && fullNames().mayBeSamePerson(other.fullNames());
+  }
+
+  private CaseSubject fullNames() {
+    return new CaseSubject(
+        names.stream().filter(name -> SearchNormaliser.terms(name).size() > 1).toList(),
+        Optional.empty());
+  }
 }

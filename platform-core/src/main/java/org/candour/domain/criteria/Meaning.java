@@ -35,6 +35,7 @@ public enum Meaning {
   ADDRESS("address of someone in the case", Shape.TEXT),
   REFERENCE("reference number of someone in the case", Shape.TEXT),
   SCHOOL("name of a school or care setting", Shape.TEXT),
+  OTHER_AREA("name of another area", Shape.TEXT_OR_CHOICE),
   OTHER("something else", Shape.ANY),
 
   /** Nothing was declared, and the id suggests nothing. */
@@ -106,7 +107,7 @@ public enum Meaning {
 
   /** Whether a further subject shares the first one's answer until they are given their own. */
   public boolean isShared() {
-    return this == INCIDENT_DATE || this == OTHER;
+    return this == INCIDENT_DATE || this == OTHER_AREA || this == OTHER;
   }
 
   /** Whether only a fact of the case can have it, because it is read from the case's facts. */

@@ -421,6 +421,13 @@ public record Field(
             : text);
   }
 
+  /** Formats a value with a line for each row. A chronology is otherwise only counted. */
+  public String fullText(Value value) {
+    return value.open() instanceof Value.Rows table
+        ? table.rows().stream().map(this::displayText).collect(Collectors.joining("\n"))
+        : displayText(value);
+  }
+
   /** Formats one member of a group for display. */
   public String displayText(Map<String, Value> row) {
     return parts.stream()

@@ -313,6 +313,11 @@ public record Framework(
     return agencies().values().stream().filter(agency -> !agency.isOrganisation()).toList();
   }
 
+  /** Returns those that the policy means by "every agency". */
+  public List<Agency> localAgencies() {
+    return policyAgencies().stream().filter(agency -> !agency.isOutsidePartnership()).toList();
+  }
+
   /** Returns the named organisations from the partnership's directory. */
   public List<Agency> organisations() {
     return agencies().values().stream().filter(Agency::isOrganisation).toList();

@@ -37,7 +37,7 @@ public sealed interface CommissionEvent extends JournalEvent {
     BUDGET("Budget"),
     COMMITMENT("Commitment"),
     INVOICE("Invoice"),
-    /** A refund, or the part of a commitment that will not be used. */
+    /** A refund, another area's contribution, or the part of a commitment that will not be used. */
     CREDIT("Credit");
 
     private final String label;

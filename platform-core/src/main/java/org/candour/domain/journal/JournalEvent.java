@@ -33,6 +33,7 @@ public sealed interface JournalEvent
         ErasureEvent,
         FamilyEvent,
         FileEvent,
+        FurtherReferralEvent,
         InvitationEvent,
         LearningEvent,
         MeetingEvent,

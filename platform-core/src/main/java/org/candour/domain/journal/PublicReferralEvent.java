@@ -1,8 +1,10 @@
 package org.candour.domain.journal;
 
+import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * An event in a partnership's journal about its public referral form. It holds no text of a
@@ -24,6 +26,28 @@ public sealed interface PublicReferralEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
   }
+
+  /**
+   * A person who was erased from a case was erased from a referral too.
+   *
+   * @param places where the answers that changed are in the referral
+   * @param by who erased the person from the case
+   */
+  @Stored("public-referral-redacted")
+  record PublicReferralRedacted(String reference, List<String> places, PersonId by)
+      implements PublicReferralEvent {
+    public PublicReferralRedacted {
+      places = List.copyOf(places);
+    }
+  }
+
+  /**
+   * A conflict of interest in a referral began or ended. It has no reason, because its subject may
+   * read this journal.
+   */
+  @Stored("referral-conflict-recorded")
+  record ReferralConflictRecorded(String reference, PersonId person, boolean conflicted)
+      implements PublicReferralEvent {}
 
   /** What was done with a referral. Adding it to a case counts as accepting it. */
   @Stored

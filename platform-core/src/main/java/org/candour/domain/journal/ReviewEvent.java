@@ -1,5 +1,6 @@
 package org.candour.domain.journal;
 
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -42,6 +43,24 @@ public sealed interface ReviewEvent extends JournalEvent {
   @Stored("case-set-aside")
   record CaseSetAside(Optional<String> instead, Map<String, Value> answers) implements ReviewEvent {
     public CaseSetAside {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * Another area agreed to lead the case, so none of its steps is owed here any more.
+   *
+   * @param agreed the day on which that area agreed
+   */
+  @Stored("case-passed-on")
+  record CasePassedOn(LocalDate agreed, Map<String, Value> answers) implements ReviewEvent {
+    /** The answer key for the area's name. */
+    public static final String AREA = "passed-to";
+
+    /** The answer key for the reference that the area gave the case, if it has given one. */
+    public static final String REFERENCE = "passed-to-reference";
+
+    public CasePassedOn {
       answers = Map.copyOf(answers);
     }
   }

@@ -231,7 +231,7 @@ public sealed interface Owner {
     public SortedSet<String> asked(Set<String> involved, Register register) {
       return register.agencies().stream()
           .filter(agency -> !agency.isOrganisation())
-          .filter(agency -> tag.map(agency.tags()::contains).orElse(true))
+          .filter(agency -> tag.map(agency.tags()::contains).orElse(!agency.isOutsidePartnership()))
           .map(Agency::id)
           .collect(Collectors.toCollection(TreeSet::new));
     }

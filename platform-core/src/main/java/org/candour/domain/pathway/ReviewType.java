@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -90,6 +91,9 @@ public record ReviewType(
   /** The id of the case's own pathway, which is not a review. */
   public static final String OF_CASE = "";
 
+  /** The concept of a type that another area leads. */
+  public static final String LED_ELSEWHERE = "review led by another area";
+
   /**
    * Creates the pathway for the duties of the case itself, whichever review follows. It has no
    * criteria and begins with the first referral.
@@ -139,6 +143,11 @@ public record ReviewType(
   /** Whether it checks or improves practice in general, as an audit or a course does. */
   public boolean isAssurance() {
     return concept.equals("audit") || concept.equals("training evaluation");
+  }
+
+  /** Whether this partnership only contributes to it, so that the other area counts the review. */
+  public boolean isLedElsewhere() {
+    return concept.equals(LED_ELSEWHERE);
   }
 
   public boolean isOfCase() {
@@ -279,10 +288,26 @@ public record ReviewType(
       List<Owner> by,
       Set<String> facts,
       List<PathwayQuestion> questions,
-      Optional<Rule> reasonRule) {
+      Optional<Rule> reasonRule,
+      List<ReferralWarning> warnings) {
     public Referral {
       by = List.copyOf(by);
       questions = List.copyOf(questions);
+      warnings = List.copyOf(warnings);
+    }
+
+    /** Creates referral rules with no warnings. */
+    public Referral(
+        Rule rule,
+        List<Owner> by,
+        Set<String> facts,
+        List<PathwayQuestion> questions,
+        Optional<Rule> reasonRule) {
+      this(rule, by, facts, questions, reasonRule, List.of());
+    }
+
+    public List<ReferralWarning> warningsFor(Facts known) {
+      return warnings.stream().filter(warning -> warning.appliesTo(known)).toList();
     }
 
     /** Returns the questions that the referral form may ask. */

@@ -13,6 +13,9 @@ public record PersonId(String value) {
   /** The maximum length of an id, in characters. */
   public static final int LONGEST = 80;
 
+  /** Stands for a referrer with no account, among those whom a notice is emailed to. */
+  public static final PersonId REFERRER = new PersonId("the referrer");
+
   public PersonId {
     if (!isValid(value)) {
       throw new IllegalArgumentException("a person id has 1 to 80 characters");

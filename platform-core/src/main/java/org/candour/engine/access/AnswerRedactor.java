@@ -12,6 +12,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -278,6 +279,9 @@ final class AnswerRedactor {
   }
 
   private boolean isHidden(JournalEvent event) {
+    if (event instanceof FurtherReferralEvent.ReferralAdded added) {
+      return hidden.contains(new ReviewStepKey(added.review(), Paper.REFERRAL));
+    }
     if (event instanceof CommentEvent comment) { // a comment may quote the draft
       return assessment
           .review(comment.review())

@@ -26,6 +26,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -132,7 +133,9 @@ final class EntryFilter {
                       && auditReader(journal).owes()));
       case REFERRAL ->
           Disclosure.wholeIf(
-              reads || referralOf(journal, index).filter(this::seesReferral).isPresent());
+              reads
+                  || isSharedFurtherReferral(event)
+                  || referralOf(journal, index).filter(this::seesReferral).isPresent());
       case FAMILY -> Disclosure.wholeIf(reads || isInOwnReferral(journal, index));
       case AGENCY -> reads ? Disclosure.WHOLE : ownPart(agenciesIn(event), reader::represents);
       case TASK -> Disclosure.wholeIf(reads || isShared(event) || isOwnTask(event));
@@ -210,6 +213,9 @@ final class EntryFilter {
     if (event instanceof ReviewOpened opened) {
       return opened.review();
     }
+    if (event instanceof FurtherReferralEvent further) {
+      return further.review();
+    }
     if (event instanceof CommentEvent comment) {
       return comment.review();
     }
@@ -249,6 +255,12 @@ final class EntryFilter {
     return journal.get(opening).event() instanceof ReviewOpened opened
         && journal.get(opening).metadata().equals(journal.get(index).metadata())
         && reader.referred(opened.review());
+  }
+
+  /** Having referred the case gives no right to read what others referred. */
+  private boolean isSharedFurtherReferral(JournalEvent event) {
+    return event instanceof FurtherReferralEvent further
+        && shared.contains(new ReviewStepKey(further.review(), Paper.REFERRAL));
   }
 
   private boolean seesReferral(String review) {

@@ -57,6 +57,7 @@ import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -186,6 +187,9 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(FamilyEvent.SubjectRecorded.class, FAMILY, CONFINED, ORIGINAL);
     row(FamilyEvent.SubjectWithdrawn.class, FAMILY, NO_TEXT, ORIGINAL);
     row(FileEvent.FileAttached.class, ATTACHMENT, AS_ATTACHED, MAY_QUOTE);
+    row(FurtherReferralEvent.FactsReferred.class, FAMILY, CONFINED, ORIGINAL);
+    row(FurtherReferralEvent.PersonReferred.class, FAMILY, CONFINED, ORIGINAL);
+    row(FurtherReferralEvent.ReferralAdded.class, REFERRAL, CONFINED, ORIGINAL);
     row(HistoryEvent.HistoryImported.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(HistoryEvent.HistoryRemoved.class, AUDITORS, CONFINED, ORIGINAL);
     row(InvitationEvent.AccountChangeStarted.class, AUDITORS, NO_TEXT, ORIGINAL);
@@ -236,6 +240,8 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);
     row(ProtectionEvent.ProtectionsRecorded.class, REVIEW, NO_TEXT, ORIGINAL);
     row(PublicReferralEvent.PublicReferralHandled.class, AUDITORS, CONFINED, ORIGINAL);
+    row(PublicReferralEvent.PublicReferralRedacted.class, AUDITORS, NO_TEXT, ORIGINAL);
+    row(PublicReferralEvent.ReferralConflictRecorded.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(PublicReferralEvent.ReferralFormSwitched.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(PublicationEvent.ReleaseConfirmed.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(PublicationEvent.ReleaseKept.class, REVIEW, NO_TEXT, MAY_QUOTE);
@@ -263,6 +269,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ReturnEvent.ReturnRestricted.class, AGENCY, NO_TEXT, ORIGINAL);
     row(ReturnEvent.ReturnUploaded.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
     row(ReviewEvent.CaseOpened.class, REVIEW, NO_TEXT, ORIGINAL);
+    row(ReviewEvent.CasePassedOn.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.CaseSetAside.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.FactsRecorded.class, REFERRAL, CONFINED, ORIGINAL);
     row(ReviewEvent.ReviewOpened.class, REFERRAL, SHARED_IN_MATTER, ORIGINAL);

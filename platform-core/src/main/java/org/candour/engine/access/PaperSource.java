@@ -15,6 +15,7 @@ import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.referrals.CaseReferral;
 
 /**
  * An entry that a paper is compiled from.
@@ -25,6 +26,7 @@ import org.candour.domain.time.EventTime;
  * @param undated whether its date is unknown, so that {@code happened} is the earliest possible
  * @param outcome the label of the chosen answer, option or outcome
  * @param lines its answers as text, in question order
+ * @param referral present if the entry is one
  */
 public record PaperSource(
     long sequence,
@@ -34,7 +36,8 @@ public record PaperSource(
     EventTime happened,
     boolean undated,
     Optional<String> outcome,
-    List<Line> lines) {
+    List<Line> lines,
+    Optional<CaseReferral> referral) {
   public PaperSource {
     lines = List.copyOf(lines);
   }

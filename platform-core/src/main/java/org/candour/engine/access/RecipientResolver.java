@@ -14,6 +14,7 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -46,7 +47,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     if (recipient instanceof Owner.HolderOf holderOf
         && version.filter(framework -> requiredInEveryAgency(holderOf, framework)).isPresent()) {
       Set<PersonId> people = people(recipient);
-      return version.get().policyAgencies().stream()
+      return version.get().localAgencies().stream()
           .filter(agency -> people.stream().noneMatch(person -> holdsFor(person, holderOf, agency)))
           .map(Agency::name)
           .toList();
@@ -59,6 +60,23 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
         .filter(agency -> representatives(agency).allMatch(excluded::contains))
         .map(agency -> version.orElseThrow().register().agencyName(agency))
         .toList();
+  }
+
+  /**
+   * Returns the address in the referral, if the recipient is its referrer and no user stands for
+   * them.
+   */
+  public Optional<String> referrerAddress(Owner recipient) {
+    if (!(recipient instanceof Owner.WhoeverReferred) || referrers().findAny().isPresent()) {
+      return Optional.empty();
+    }
+    return caseFile
+        .journal()
+        .asOf(whole.knownAt())
+        .activeEntries(ReviewOpened.class)
+        .filter(known -> ((ReviewOpened) known.event()).review().equals(review.review()))
+        .findFirst()
+        .flatMap(known -> Referrer.detail(known.event().answers(), Referrer.EMAIL));
   }
 
   /** Returns whether every agency must have its own holder of the post. */

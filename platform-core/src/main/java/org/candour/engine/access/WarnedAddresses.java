@@ -14,6 +14,7 @@ import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
@@ -32,8 +33,10 @@ import org.candour.engine.validation.KnownEntry;
  * the warning is lifted.
  */
 public final class WarnedAddresses {
-  private static final Set<String> WARNINGS =
+  /** The details that protect a person's address. */
+  public static final Set<String> WARNINGS =
       Set.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING);
+
   private static final Set<String> ADDRESSES =
       Set.of(FamilyFields.ADDRESS, ContactFields.POSTAL_ADDRESS);
   private static final Value YES = new Value.YesNo(true);
@@ -53,6 +56,7 @@ public final class WarnedAddresses {
       JournalEvent event = journal.find(detail.answer().place()).orElseThrow().event();
       boolean fact =
           event instanceof ReviewEvent.FactsRecorded
+              || event instanceof FurtherReferralEvent.FactsReferred
               || event instanceof FamilyEvent.SubjectRecorded;
       if (fact ? meanings.of(field).locatesSubject() : ADDRESSES.contains(field)) {
         addresses.add(detail);
@@ -65,6 +69,7 @@ public final class WarnedAddresses {
     latest(warnings, Long.MAX_VALUE)
         .filter(warning -> warns(warning.value()))
         .forEach(warning -> warned.add(warning.member()));
+    journal.active(FurtherReferralEvent.AboutPerson.class).forEach(this::followFamily);
     journal
         .active(ProtectionsRecorded.class)
         .flatMap(recorded -> recorded.addresses().stream())
@@ -74,6 +79,18 @@ public final class WarnedAddresses {
       addressesOf(member, Long.MAX_VALUE).forEach(address -> cover(address, member));
       coverHousehold(member);
       coverSamePlaces(member);
+    }
+  }
+
+  /**
+   * What a further referral says about a member of the family is protected while they have a
+   * warning.
+   */
+  private void followFamily(FurtherReferralEvent.AboutPerson person) {
+    if (warned.contains(person.personId())) {
+      warned.add(person.mention());
+    } else {
+      warned.remove(person.mention());
     }
   }
 
@@ -174,6 +191,9 @@ public final class WarnedAddresses {
   private static Optional<String> memberOf(JournalEvent event) {
     if (event instanceof ContactEvent.ContactDetailsRecorded recorded) {
       return Optional.of(recorded.member());
+    }
+    if (event instanceof FurtherReferralEvent.AboutPerson person) {
+      return Optional.of(person.mention());
     }
     if (event instanceof FamilyEvent change) {
       return Optional.of(change.member());

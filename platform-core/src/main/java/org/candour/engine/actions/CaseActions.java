@@ -10,9 +10,9 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.OpenedByMistake;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 
@@ -44,7 +44,10 @@ public record CaseActions(ActionPlan plan, Map<String, ReviewType> types) {
         .filter(type -> types.values().stream().noneMatch(ReviewType::isMatter))
         .ifPresent(type -> types.put(ReviewType.OF_CASE, type));
     return new CaseActions(
-        OpenedByMistake.in(index).isPresent() ? ActionPlan.none() : index.plan(), types);
+        CaseClosure.in(index).filter(CaseClosure::isMistake).isPresent()
+            ? ActionPlan.none()
+            : index.plan(),
+        types);
   }
 
   /** Takes the review types from an assessment, for the part of its plan that a person may see. */

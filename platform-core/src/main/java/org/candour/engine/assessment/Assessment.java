@@ -30,12 +30,11 @@ public record Assessment(
   /**
    * What is recorded about the case as a whole.
    *
-   * @param mistake present if the case was opened by mistake, in which case nothing is owed
+   * @param closure present if the case was opened by mistake or passed to another area
    */
-  public record Details(
-      Optional<String> reference, Facts facts, Optional<OpenedByMistake> mistake) {
+  public record Details(Optional<String> reference, Facts facts, Optional<CaseClosure> closure) {
     public Details withFacts(Facts other) {
-      return new Details(reference, other, mistake);
+      return new Details(reference, other, closure);
     }
   }
 
@@ -92,8 +91,13 @@ public record Assessment(
     return details.facts();
   }
 
-  public Optional<OpenedByMistake> mistake() {
-    return details.mistake();
+  public Optional<CaseClosure> closure() {
+    return details.closure();
+  }
+
+  /** Returns the closure if the case was opened by mistake, so that nothing in it counts. */
+  public Optional<CaseClosure> mistake() {
+    return closure().filter(CaseClosure::isMistake);
   }
 
   public List<ReviewStatus> reviews() {
@@ -112,14 +116,14 @@ public record Assessment(
     return concerns.workList();
   }
 
-  /** Returns a copy for a case opened by mistake: nothing is required, due or flagged. */
-  public Assessment asOpenedByMistake(OpenedByMistake openedByMistake) {
+  /** Returns a copy in which no step is owed. A case that was passed on keeps its local actions. */
+  public Assessment closed(CaseClosure closure) {
     return new Assessment(
         times,
-        new Details(reference(), facts(), Optional.of(openedByMistake)),
-        pathways.withNothingOwed(openedByMistake.reason()),
+        new Details(reference(), facts(), Optional.of(closure)),
+        pathways.withNothingOwed(closure.reason()),
         Concerns.NONE,
-        ActionPlan.none());
+        closure.isMistake() ? ActionPlan.none() : plan);
   }
 
   /** Returns a copy for an erased case, so that the missing data creates no new obligations. */
@@ -161,7 +165,7 @@ public record Assessment(
   /** Returns a copy with the case's final reference. */
   public Assessment withReference(String given) {
     return new Assessment(
-        times, new Details(Optional.of(given), facts(), mistake()), pathways, concerns, plan);
+        times, new Details(Optional.of(given), facts(), closure()), pathways, concerns, plan);
   }
 
   /** Returns a copy without these steps and their available actions. */

@@ -12,6 +12,7 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
@@ -140,7 +141,9 @@ final class RestrictedQuotations {
         .map(KnownEntry::event)
         .filter(
             event ->
-                (event instanceof ReviewEvent.ReviewOpened && place < firstRestricted)
+                ((event instanceof ReviewEvent.ReviewOpened
+                            || event instanceof FurtherReferralEvent)
+                        && place < firstRestricted)
                     || (event instanceof ProgressEvent.StepDone done && done.agency().isPresent()))
         .isPresent();
   }

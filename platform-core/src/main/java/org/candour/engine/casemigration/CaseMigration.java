@@ -48,8 +48,8 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
 
   /** Returns the reasons that block the migration, regardless of the caller. */
   public List<Reason> blockingReasons() {
-    if (now.mistake().isPresent()) {
-      return List.of(now.mistake().get().reason());
+    if (now.closure().isPresent()) {
+      return List.of(now.closure().get().reason());
     }
     if (isOver()) {
       return List.of(
@@ -77,7 +77,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
    * ended.
    */
   public boolean isUnnecessary() {
-    return now.mistake().isPresent() || isOver() || isOnTargetVersion();
+    return now.closure().isPresent() || isOver() || isOnTargetVersion();
   }
 
   private boolean isOver() {

@@ -13,6 +13,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ClosureCap;
@@ -22,7 +23,6 @@ import org.candour.engine.assessment.EarliestDates;
 import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
-import org.candour.engine.assessment.OpenedByMistake;
 import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -67,10 +67,9 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     return ended(index, new Assessment(times, details, pathways, concerns, plan));
   }
 
-  /** Nothing is owed in a case that was opened by mistake or has been erased. */
+  /** No step is owed in a case that has been closed or erased. */
   private static Assessment ended(CaseJournalIndex index, Assessment assessment) {
-    Assessment left =
-        OpenedByMistake.in(index).map(assessment::asOpenedByMistake).orElse(assessment);
+    Assessment left = CaseClosure.in(index).map(assessment::closed).orElse(assessment);
     return RetentionValidator.erased(index.all()).map(left::erased).orElse(left);
   }
 

@@ -23,6 +23,7 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -70,7 +71,7 @@ public final class CaseEventValidator {
       CaseFile caseFile,
       Readership readership,
       ValidationResult result) {
-    if (MistakenCaseValidator.validateIfHandled(event, context, result)) {
+    if (CaseClosureValidator.validateIfHandled(event, context, result)) {
       return;
     }
     Optional<Reason> erased =
@@ -79,7 +80,7 @@ public final class CaseEventValidator {
             .findFirst()
             .map(RetentionValidator::erased);
     if (erased.isPresent()
-        && (event instanceof Corrected || !MistakenCaseValidator.isStillAllowed(event))) {
+        && (event instanceof Corrected || !CaseClosureValidator.isStillAllowed(event))) {
       result.addViolation(erased);
       return;
     }
@@ -149,6 +150,8 @@ public final class CaseEventValidator {
       AuditValidator.validate(auditEvent, context, caseFile, result);
     } else if (event instanceof CaseLinkEvent linkEvent) {
       CaseLinkValidator.validate(linkEvent, context, caseFile, result);
+    } else if (event instanceof FurtherReferralEvent further) {
+      ReferralValidator.validateFurther(further, context, result);
     } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {

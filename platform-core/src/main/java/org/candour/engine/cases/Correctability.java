@@ -12,6 +12,7 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProtectionEvent;
@@ -71,6 +72,11 @@ public record Correctability(JournalEvent event, Assessment assessment) {
       return Optional.of(
           Reason.integrity("place", "Contact details cannot be corrected in the history.")
               .withRemedy("Change them on the family contact page instead."));
+    }
+    if (event instanceof FurtherReferralEvent && !field.equals(Corrected.WITHDRAWN)) {
+      return Optional.of(
+          Reason.integrity("field", "A further referral is kept as it was sent.")
+              .withRemedy("Change the case details or the family, or add a note."));
     }
     if (event instanceof ReturnEvent && !field.equals(Corrected.WITHDRAWN)) {
       return Optional.of(

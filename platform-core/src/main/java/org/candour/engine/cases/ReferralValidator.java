@@ -13,6 +13,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Referrer;
@@ -57,6 +58,9 @@ public final class ReferralValidator {
                 result.addViolation(
                     Reason.integrity("review", "This case already has that review.")));
     checkTypeApplies(type, context, result);
+    type.referral()
+        .warningsFor(context.assessment().facts())
+        .forEach(warning -> result.note(Optional.of(warning.rule()), warning.advice()));
     type.until()
         .filter(last -> context.happened().day().isAfter(last))
         .ifPresent(last -> result.addViolation(ended(type, last)));
@@ -241,4 +245,15 @@ public final class ReferralValidator {
 
   /** The answer key that holds the reason for overriding a rule. */
   public static final String WHY = "why";
+
+  /** Its answers were checked when it was sent, against the policy of that day. */
+  static void validateFurther(
+      FurtherReferralEvent event, CaseContext context, ValidationResult result) {
+    if (!context.isBusinessUnit()) {
+      result.addViolation(Reason.authority("Only the business unit can add a referral to a case."));
+    }
+    if (context.assessment().review(event.review()).isEmpty()) {
+      result.addViolation(Reason.input("case", "This case has no review to add the referral to."));
+    }
+  }
 }

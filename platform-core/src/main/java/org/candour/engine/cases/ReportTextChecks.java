@@ -22,6 +22,7 @@ import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
@@ -206,7 +207,8 @@ public final class ReportTextChecks {
             framework,
             assessment.facts(),
             assessment.review(review.review()).orElse(review),
-            journal);
+            journal,
+            new CaseReferrals(journal, caseFile.frameworks().versions()).of(review.review()));
     RestrictedContent restricted = RestrictedContent.in(journal);
     Map<String, Set<Source>> copied = new HashMap<>();
     for (ReportTemplate.Section section : template.sections()) {

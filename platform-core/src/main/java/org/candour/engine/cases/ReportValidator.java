@@ -116,7 +116,7 @@ record ReportValidator(
   }
 
   private ReportContent content(ReviewStatus review) {
-    return ReportContent.of(context.framework(), context.assessment(), review, caseFile.journal());
+    return ReportContent.of(context.framework(), context.assessment(), review, caseFile);
   }
 
   private void validateSection(ReportEvent.ReportSectionSaved saved, ReportContent content) {

@@ -14,7 +14,7 @@ import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates the opening of a case or review, and its facts. Setting a case aside is one of the
- * common checks: see {@link MistakenCaseValidator}.
+ * common checks: see {@link CaseClosureValidator}.
  */
 final class ReviewEventValidator {
   private ReviewEventValidator() {}

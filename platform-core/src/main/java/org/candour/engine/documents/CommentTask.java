@@ -37,7 +37,7 @@ public record CommentTask(
 
   /** Returns everyone's tasks in a case. Does not check access. */
   public static List<CommentTask> in(CaseFile caseFile, Assessment assessment) {
-    if (assessment.mistake().isPresent()
+    if (assessment.closure().isPresent()
         || !isAnyCirculated(caseFile.journal())
         || caseFile.journal().stream()
             .anyMatch(entry -> entry.event() instanceof RetentionEvent.RetentionEnded)) {

@@ -12,6 +12,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
+import org.candour.domain.pathway.Referrer;
 
 /**
  * A partnership's named organisations, read from its journal.
@@ -53,7 +54,14 @@ public record Directory(List<Organisation> all) {
         recorded.location(),
         text(recorded, OrganisationEvent.OrganisationRecorded.MAILBOX),
         text(recorded, OrganisationEvent.OrganisationRecorded.TELEPHONE),
-        recorded.archived());
+        recorded.archived(),
+        text(recorded, Referrer.NAME)
+            .map(
+                name ->
+                    new Organisation.UnconfirmedContact(
+                        name,
+                        text(recorded, Referrer.EMAIL).orElse(""),
+                        text(recorded, Referrer.TELEPHONE).orElse(""))));
   }
 
   private static Optional<String> text(JournalEvent event, String answer) {

@@ -41,6 +41,7 @@ record OrganisationValidator(PeopleContext context, ValidationResult result) {
             .filter(was -> was.agency().equals(proposed.agency()))
             .isPresent();
     if (!unchanged
+        && !proposed.agency().isEmpty()
         && context.framework().policyAgencies().stream()
             .noneMatch(agency -> agency.id().equals(proposed.agency()))) {
       result.addViolation(Reason.input("agency", "Select the agency that it comes under."));

@@ -63,7 +63,11 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
                 .withRemedy("Ask the business unit to do it."));
       }
     } else if (event instanceof PublicReferralEvent) {
-      if (!context.isBusinessUnit()) {
+      boolean ownConflict =
+          event instanceof PublicReferralEvent.ReferralConflictRecorded conflict
+              && conflict.conflicted()
+              && conflict.person().equals(context.proposal().by().person());
+      if (!ownConflict && !context.isBusinessUnit()) {
         result.addViolation(
             Reason.authority("Only the business unit can manage public referrals."));
       }

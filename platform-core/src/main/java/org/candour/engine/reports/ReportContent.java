@@ -15,8 +15,10 @@ import org.candour.domain.rule.Enforcement;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.Journal;
 
 /** Finds what a review's report still lacks, for its validator and its page. */
@@ -25,11 +27,17 @@ public record ReportContent(
 
   /** Reads a review's report from the whole journal. */
   public static ReportContent of(
-      Framework framework, Assessment assessment, ReviewStatus review, Journal journal) {
+      Framework framework, Assessment assessment, ReviewStatus review, CaseFile caseFile) {
+    Journal journal = caseFile.journal();
     return new ReportContent(
         review.type().report().orElseThrow(),
         ReportStatus.of(review.review(), journal),
-        new ReviewAnswers(framework, assessment.facts(), review, journal),
+        new ReviewAnswers(
+            framework,
+            assessment.facts(),
+            review,
+            journal,
+            new CaseReferrals(journal, caseFile.frameworks().versions()).of(review.review())),
         assessment.plan());
   }
 

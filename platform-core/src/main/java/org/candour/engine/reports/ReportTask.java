@@ -149,7 +149,7 @@ public record ReportTask(
       PersonId person) {
     ReportStatus status = ReportStatus.of(reviewId, journal);
     if (!status.assignee().equals(Optional.of(person))
-        || assessment.mistake().isPresent()
+        || assessment.closure().isPresent()
         || RetentionStatus.ended(journal).isPresent()) {
       return Optional.empty();
     }

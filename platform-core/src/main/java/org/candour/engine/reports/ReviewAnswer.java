@@ -17,6 +17,10 @@ public record ReviewAnswer(Field field, Value value, Origin origin, String sourc
   public enum Origin {
     FACT,
     REFERRAL,
+    /**
+     * Can be quoted but is never drafted from, which would change reports that are already signed.
+     */
+    REFERRAL_NOTE,
     AGENCY,
     DECISION,
     OTHER_STEP

@@ -12,19 +12,23 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** The answers that a journal holds for one review, with corrections applied. */
 public record ReviewAnswers(
-    Framework framework, Facts facts, ReviewStatus review, Journal journal) {
+    Framework framework,
+    Facts facts,
+    ReviewStatus review,
+    Journal journal,
+    List<CaseReferral> referrals) {
 
   /**
    * Returns every answer that the review's report may quote: the referral's, then each step's up to
@@ -32,27 +36,39 @@ public record ReviewAnswers(
    */
   public Stream<ReviewAnswer> quotable(ReportTemplate template) {
     return Stream.concat(
-        ofReferral(),
+        referrals.stream().flatMap(this::ofReferral),
         review.steps().stream()
             .filter(step -> template.drawsOn(review.type(), step.step().id()))
             .flatMap(this::of));
   }
 
-  /** Returns the value of a fact, or else every quotable answer to a question. */
+  /**
+   * Returns the value of a fact and further referrals' accounts of it, or else every quotable
+   * answer to a question.
+   */
   public Stream<ReviewAnswer> to(String id, ReportTemplate template) {
     Field fact = framework.facts().get(id);
-    return fact == null
-        ? quotable(template).filter(answer -> answer.field().id().equals(id))
-        : facts
-            .recordedValue(id)
-            .or(
-                () ->
-                    facts.bySubject().values().stream()
-                        .map(own -> own.of(id))
-                        .filter(own -> !(own instanceof Value.NotKnown))
-                        .findFirst())
-            .stream()
-            .map(value -> new ReviewAnswer(fact, value, ReviewAnswer.Origin.FACT, "", 0));
+    Stream<ReviewAnswer> given =
+        fact == null
+            ? quotable(template)
+            : Stream.concat(
+                facts
+                    .recordedValue(id)
+                    .or(
+                        () ->
+                            facts.bySubject().values().stream()
+                                .map(own -> own.of(id))
+                                .filter(own -> !(own instanceof Value.NotKnown))
+                                .findFirst())
+                    .stream()
+                    .map(value -> new ReviewAnswer(fact, value, ReviewAnswer.Origin.FACT, "", 0)),
+                referrals.stream()
+                    .filter(referral -> !referral.openedReview())
+                    .flatMap(this::ofReferral)
+                    .filter(ReviewAnswer::isNarrative));
+    return given.filter(
+        answer ->
+            answer.field().id().equals(id) && answer.origin() != ReviewAnswer.Origin.REFERRAL_NOTE);
   }
 
   /** Returns the answers that a section is drafted from. */
@@ -90,20 +106,22 @@ public record ReviewAnswers(
     return step.sequence().flatMap(journal::find).filter(KnownEntry::isActive);
   }
 
-  private Stream<ReviewAnswer> ofReferral() {
-    return journal
-        .active()
-        .filter(
-            entry ->
-                entry.event() instanceof ReviewEvent.ReviewOpened opened
-                    && opened.review().equals(review.review()))
-        .flatMap(
-            entry ->
-                answers(
-                    review.type().referral().questions(),
-                    entry,
-                    ReviewAnswer.Origin.REFERRAL,
-                    "Referral"));
+  /** A lone referral needs no name. */
+  private Stream<ReviewAnswer> ofReferral(CaseReferral referral) {
+    boolean alone =
+        referral.openedReview() && referrals.stream().filter(other -> !other.isNote()).count() == 1;
+    ReviewAnswer.Origin origin =
+        referral.isNote() ? ReviewAnswer.Origin.REFERRAL_NOTE : ReviewAnswer.Origin.REFERRAL;
+    return referral.quotable(review.type()).stream()
+        .map(
+            answer ->
+                new ReviewAnswer(
+                    answer.field(),
+                    answer.value(),
+                    origin,
+                    alone ? "Referral" : referral.title(),
+                    referral.sequence()))
+        .filter(answer -> !answer.text().isEmpty());
   }
 
   private static Stream<ReviewAnswer> answers(
@@ -165,8 +183,11 @@ public record ReviewAnswers(
   /** Returns where and when an answer was given. */
   public Attribution attribution(ReviewAnswer answer) {
     String id = answer.field().id();
-    return journal
-        .find(answer.sequence())
+    return referrals.stream()
+        .map(CaseReferral::entry)
+        .filter(entry -> entry.sequence() == answer.sequence())
+        .findFirst()
+        .or(() -> journal.find(answer.sequence()))
         .map(entry -> Attribution.of(answer.source(), entry, id, journal.known()))
         .orElseGet(() -> Attribution.ofFact(id, answer.value(), journal.known()));
   }

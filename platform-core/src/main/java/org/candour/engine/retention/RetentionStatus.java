@@ -27,6 +27,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.ReviewStatus;
 
 /**
@@ -176,6 +177,7 @@ public record RetentionStatus(
     return Stream.of(
             journal.stream().limit(1).map(entry -> entry.metadata().happened()),
             assessment.reviews().stream().map(ReviewStatus::opened),
+            assessment.closure().stream().map(CaseClosure::when),
             assessment.all().stream()
                 .flatMap(review -> review.steps().stream())
                 .flatMap(s -> s.met().stream()),
@@ -209,6 +211,15 @@ public record RetentionStatus(
     String from = meeting.isPresent() ? " after the meeting on " : " after the case ended on ";
     return keptFor.get().displayText()
         + ended.map(day -> from + LondonTime.format(day)).orElse(" after the case ends");
+  }
+
+  /** Explains the last day of a referral that no case has. */
+  public String explanationForReferral() {
+    String start =
+        ended.map(day -> "it was declined on " + LondonTime.format(day)).orElse("it is declined");
+    return keptFor
+        .map(period -> period.displayText() + " after " + start)
+        .orElseGet(this::explanation);
   }
 
   /** Returns the reason why the retention period prevents erasure today, if it does. */

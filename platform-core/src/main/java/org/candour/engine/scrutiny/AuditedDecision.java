@@ -9,6 +9,7 @@ import java.util.Set;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -129,6 +130,9 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
   }
 
   private boolean isPaper(JournalEvent event) {
+    if (event instanceof FurtherReferralEvent further) {
+      return further.review().equals(review.review());
+    }
     if (event instanceof ReviewEvent.ReviewOpened opened) {
       return opened.review().equals(review.review());
     }

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -75,11 +76,18 @@ public final class CaseSummariser {
     }
     boolean hasReport = review.withoutReport().isEmpty();
     ended = ended.filter(day -> hasReport);
+    ReviewSummary.Kind kind =
+        type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW;
+    Optional<LocalDate> passedOn = assessment.closure().flatMap(CaseClosure::passedOn);
+    if (passedOn.isPresent()) {
+      kind = ReviewSummary.Kind.PASSED_ON;
+      ended = passedOn.map(day -> Collections.max(List.of(day, review.opened().day())));
+    }
     return new ReviewSummary(
         caseId,
         assessment.reference().orElse(""),
         review.review(),
-        type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW,
+        kind,
         type.id(),
         type.name(),
         type.concept(),

@@ -16,5 +16,8 @@ public final class ReviewConcepts {
   /** The types that can carry out a decision that was made in another review. */
   public static final Set<String> FOLLOW_ON_TYPES = Set.of("learning review", "statutory review");
 
+  /** Marks a full review that is carried out within another review of the same case. */
+  public static final String JOINT = "joint-review";
+
   private ReviewConcepts() {}
 }

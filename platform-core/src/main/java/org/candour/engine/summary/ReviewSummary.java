@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures;
@@ -114,6 +115,8 @@ public record ReviewSummary(
   /** Where a summary comes from. */
   public enum Kind {
     REVIEW,
+    /** A review in a case that was passed to another area. It ended when that was agreed. */
+    PASSED_ON,
     MATTER,
     IMPORTED,
     /** Imported recommendations and actions whose review is a case, or is not named. */
@@ -166,8 +169,20 @@ public record ReviewSummary(
     return route.addedUnderWay() ? " (added while under way)" : "";
   }
 
+  /** Only the area that leads a review counts it. */
   public boolean countsAsReview() {
-    return kind == Kind.REVIEW || kind == Kind.IMPORTED;
+    return (kind == Kind.REVIEW || kind == Kind.IMPORTED) && !isContribution();
+  }
+
+  /** Whether it is this partnership's part in a review that another area leads. */
+  public boolean isContribution() {
+    return (kind == Kind.REVIEW || kind == Kind.IMPORTED)
+        && concept.equals(ReviewType.LED_ELSEWHERE);
+  }
+
+  /** Whether it is in a case on the service, whichever area leads it. */
+  public boolean isInCase() {
+    return kind == Kind.REVIEW || kind == Kind.PASSED_ON;
   }
 
   public boolean isRunning() {

@@ -87,7 +87,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
         .findFirst()
         .filter(
             step ->
-                assessment.mistake().isEmpty()
+                assessment.closure().isEmpty()
                     && RetentionStatus.ended(caseFile.journal()).isEmpty())
         .map(
             step ->
@@ -132,7 +132,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
   private List<Task> writtenRequests(ReviewStatus review) {
     List<Commission.Request> requests =
         Commission.in(caseFile.journal(), review.review()).unanswered();
-    if (requests.isEmpty() || assessment.mistake().isPresent()) {
+    if (requests.isEmpty() || assessment.closure().isPresent()) {
       return List.of();
     }
     ReviewRoles roles = new ReviewRoles(caseFile, review);

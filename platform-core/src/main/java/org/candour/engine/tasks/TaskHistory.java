@@ -9,8 +9,10 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.RecipientResolver;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -81,7 +83,9 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
     return duty.recipients().stream()
         .allMatch(
             party ->
-                recipients.unreachable(party).isEmpty()
+                (recipients.unreachable(party).isEmpty()
+                        || (party instanceof Owner.WhoeverReferred
+                            && sent.to().contains(PersonId.REFERRER)))
                     && sent.to().containsAll(recipients.people(party)));
   }
 

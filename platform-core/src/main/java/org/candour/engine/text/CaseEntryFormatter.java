@@ -22,6 +22,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -41,6 +42,7 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -176,6 +178,11 @@ public record CaseEntryFormatter(
     }
     Map<String, Value> values = entry.event().answers();
     List<Field> fields = new ArrayList<>();
+    if (entry.event() instanceof FurtherReferralEvent further) {
+      new CaseReferrals(Journal.of(history), frameworks.versions())
+          .containing(further)
+          .ifPresent(referral -> fields.addAll(FurtherReferralFormatter.fields(further, referral)));
+    }
     if (entry.event() instanceof AuditEvent) {
       AuditFields.ALL.stream().filter(f -> values.containsKey(f.id())).forEach(fields::add);
     }
@@ -262,6 +269,8 @@ public record CaseEntryFormatter(
         id,
         switch (id) {
           case "why", "reason" -> "Reason";
+          case ReviewEvent.CasePassedOn.AREA -> "Other area";
+          case ReviewEvent.CasePassedOn.REFERENCE -> "Other area’s reference";
           case ScrutinyEvent.ScrutinyNoted.TEXT -> "Comments";
           case CorrectionEvent.Corrected.HAPPENED -> "Date it happened";
           case ErasureEvent.ValuesErased.DRAFTS -> "Drafts erased";

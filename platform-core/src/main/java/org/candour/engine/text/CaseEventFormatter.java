@@ -13,6 +13,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
@@ -84,6 +85,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof CaseLinkEvent.CaseUnlinked unlinked) {
       return EntryText.of("Unlinked from case " + unlinked.reference());
+    }
+    if (event instanceof FurtherReferralEvent further) {
+      return FurtherReferralFormatter.text(further);
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

@@ -19,7 +19,9 @@ final class OrganisationEntryFormatter {
 
   static List<String> details(OrganisationEvent.OrganisationRecorded event, Framework framework) {
     return Stream.of(
-            Stream.of("Listed under " + FrameworkNames.agency(framework, event.agency()) + "."),
+            Stream.of(event.agency())
+                .filter(agency -> !agency.isEmpty())
+                .map(agency -> "Listed under " + FrameworkNames.agency(framework, agency) + "."),
             detail(event, OrganisationEvent.OrganisationRecorded.MAILBOX, "Team mailbox"),
             detail(event, OrganisationEvent.OrganisationRecorded.TELEPHONE, "Telephone"))
         .flatMap(Function.identity())

@@ -36,6 +36,7 @@ import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.WebhookEvent.ProgramTold;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -138,7 +139,7 @@ public record PartnershipEntryFormatter(
       return OrganisationEntryFormatter.title(organisation);
     }
     if (event instanceof PublicReferralEvent referral) {
-      return PublicReferralEntryFormatter.title(referral);
+      return PublicReferralEntryFormatter.title(referral, this::name);
     }
     if (event instanceof PersonEvent.SessionsEnded ended) {
       return "Sessions ended: " + name(ended.person());
@@ -401,6 +402,10 @@ public record PartnershipEntryFormatter(
 
   /** Returns the label of an answer. */
   public String label(String field) {
+    Optional<Field> ofReferrer = Referrer.field(field);
+    if (ofReferrer.isPresent()) {
+      return ofReferrer.get().label();
+    }
     if (field.equals(OrganisationEvent.OrganisationRecorded.MAILBOX)) {
       return "Team mailbox";
     }

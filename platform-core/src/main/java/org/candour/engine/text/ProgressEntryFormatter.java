@@ -10,6 +10,7 @@ import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
 /** Describes entries that schedule, extend or complete a step. */
@@ -24,7 +25,15 @@ record ProgressEntryFormatter(CaseNames names) {
           noticeSent.step(),
           List.of(
               "To "
-                  + Sentence.and(noticeSent.to().stream().map(names::person).sorted().toList())
+                  + Sentence.and(
+                      noticeSent.to().stream()
+                          .map(
+                              person ->
+                                  person.equals(PersonId.REFERRER)
+                                      ? person.value()
+                                      : names.person(person))
+                          .sorted()
+                          .toList())
                   + ". The task is complete when the email has been sent to all recipients."));
     }
     if (event instanceof ProgressEvent.PackSent sent) {

@@ -9,6 +9,7 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 
 /** Describes entries that open a case or review, record facts or set the case aside. */
@@ -28,6 +29,10 @@ record ReviewEntryFormatter(CaseNames names) {
           "Opened by mistake",
           caseSetAside.instead().map(other -> "The correct case is " + other + ".").stream()
               .toArray(String[]::new));
+    }
+    if (event instanceof ReviewEvent.CasePassedOn passedOn) {
+      return EntryText.of(
+          "Passed to another area", "Agreed on " + LondonTime.format(passedOn.agreed()) + ".");
     }
     return EntryText.GENERIC;
   }

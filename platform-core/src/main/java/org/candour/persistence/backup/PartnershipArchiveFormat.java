@@ -49,6 +49,7 @@ final class PartnershipArchiveFormat {
                            report_task, letterhead: who has to act on a report; the letterhead
                            public_release, release_file, public_page: what is published, and whether the page is on
                            public_referral, referral_file: referrals sent through the public form
+                           referral_match, referral_conflict: what closes a referral to someone
       manifest.txt       every other file with its hash, as sha256sum writes it
 
       To take it into another installation:  java -jar candour.jar import FILE

@@ -17,11 +17,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -47,6 +49,7 @@ public final class PartnershipExport {
   private final ServiceStorage storage;
   private final Map<String, String> manifest = new LinkedHashMap<>();
   private final Map<String, BucketFile> bucketFiles = new TreeMap<>();
+  private final Set<String> unsentFiles = new HashSet<>();
   private final List<String> missingFiles = new ArrayList<>();
 
   private PartnershipExport(Connection connection, String partnership, ServiceStorage storage) {
@@ -83,6 +86,7 @@ public final class PartnershipExport {
         to.println("There is no partnership “" + partnership + "” in this database.");
         return "2";
       }
+      export.findUnsentFiles();
       export.findBucketFiles();
       long rows = export.writeOrDelete(file, name.get(0));
       to.println(name.get(0) + " was exported to " + file + ": " + rows + " rows.");
@@ -97,6 +101,9 @@ public final class PartnershipExport {
   private void findBucketFiles() throws IOException {
     Optional<S3ChunkStore> bucket = storage.bucket();
     for (BucketFile file : BucketCheck.list(new Sql(connection), new PartnershipId(partnership))) {
+      if (unsentFiles.contains(file.id())) {
+        continue;
+      }
       if (bucket.isPresent() && bucket.get().hasAll(file.partnership(), file.id(), file.chunks())) {
         bucketFiles.put(file.id(), file);
       } else {
@@ -209,16 +216,29 @@ public final class PartnershipExport {
     try (OutputStream out = entry(zip, PartnershipArchiveFormat.rows(table))) {
       long rows =
           new TableRowStreamer(connection, table, columns)
-              .write(
-                  out,
-                  Optional.of(partnership),
-                  row -> {
-                    if (table.equals("attached_file")
-                        && bucketFiles.containsKey(row.path("id").asText())) {
-                      row.put("outside", "0");
-                    }
-                  });
+              .write(out, Optional.of(partnership), row -> exported(table, row));
       return table.equals("file_piece") ? rows + writeBucketChunks(out) : rows;
+    }
+  }
+
+  private Optional<ObjectNode> exported(String table, ObjectNode row) {
+    boolean isFile = table.equals("attached_file");
+    String file = row.path(isFile ? "id" : "file").asText();
+    if (isFile && bucketFiles.containsKey(file)) {
+      row.put("outside", "0");
+    }
+    return unsentFiles.contains(file) ? Optional.empty() : Optional.of(row);
+  }
+
+  /** The files of an unsent referral are not the partnership's to read. */
+  private void findUnsentFiles() {
+    Sql sql = new Sql(connection);
+    if (TableCatalogue.exists(sql, "referral_draft_file")) {
+      unsentFiles.addAll(
+          sql.query(
+              "select file from referral_draft_file where partnership = ?",
+              row -> row.getString(1),
+              List.of(partnership)));
     }
   }
 

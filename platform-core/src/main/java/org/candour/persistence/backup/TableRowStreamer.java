@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.persistence.backup.TableCatalogue.Column;
 
@@ -25,11 +25,14 @@ record TableRowStreamer(Connection connection, String table, List<Column> column
 
   /** Writes all rows, or one partnership's, and returns the count. */
   long write(OutputStream out, Optional<String> partnership) throws IOException, SQLException {
-    return write(out, partnership, row -> {});
+    return write(out, partnership, Optional::of);
   }
 
-  /** Writes the rows, each after a change. */
-  long write(OutputStream out, Optional<String> partnership, Consumer<ObjectNode> change)
+  /** Writes the rows, each after a change, which may leave it out. */
+  long write(
+      OutputStream out,
+      Optional<String> partnership,
+      Function<ObjectNode, Optional<ObjectNode>> change)
       throws IOException, SQLException {
     String select =
         "select "
@@ -48,10 +51,11 @@ record TableRowStreamer(Connection connection, String table, List<Column> column
       }
       try (ResultSet row = all.executeQuery()) {
         while (row.next()) {
-          ObjectNode line = RowJsonCodec.encode(row, columns);
-          change.accept(line);
-          out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
-          rows++;
+          Optional<ObjectNode> line = change.apply(RowJsonCodec.encode(row, columns));
+          if (line.isPresent()) {
+            out.write((line.get() + "\n").getBytes(StandardCharsets.UTF_8));
+            rows++;
+          }
         }
       }
     }

@@ -72,8 +72,11 @@ public record ErasureTargets(Sql sql) {
               "file_text", "the text of files, encrypted with their keys and erased with them"),
           Map.entry("pack", "entries and page numbers; files made of it go with any erasure"),
           Map.entry(
-              "public_referral", "emptied when a case accepts it, and otherwise erased whole"),
+              "public_referral",
+              "emptied when a case accepts it, and otherwise redacted or erased whole"),
           Map.entry("head_key", "public keys"),
+          Map.entry(
+              "referral_draft", "a referral that no case has yet; its answers go when it is sent"),
           Map.entry("letterhead", "the partnership's own address and logo"),
           Map.entry(
               "public_release",

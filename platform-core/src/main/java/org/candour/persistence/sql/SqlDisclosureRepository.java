@@ -1,9 +1,12 @@
 package org.candour.persistence.sql;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
 
 /** The SQL implementation of {@link DisclosureRepository}. */
 public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
@@ -49,6 +52,27 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
                 row.getString("case_id"),
                 row.getString("body"),
                 row.getString("person")),
+        List.of(partnership.value()));
+  }
+
+  @Override
+  public Map<String, ByteString> referralTags(PartnershipId partnership) {
+    return sql
+        .query(
+            "select reference, unhex(sha2(content, 256)) from public_referral"
+                + " where partnership = ? and content is not null",
+            row -> Map.entry(row.getString(1), ByteString.of(row.getBytes(2))),
+            List.of(partnership.value()))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public List<String> matchedReferrals(PartnershipId partnership) {
+    return sql.query(
+        "select distinct r.reference from disclosure_task t join public_referral r"
+            + " on r.partnership = t.partnership and r.reference = t.case_id where t.partnership = ?",
+        row -> row.getString(1),
         List.of(partnership.value()));
   }
 }

@@ -102,6 +102,10 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
     for (String table : WORKING_TABLES) {
       sql.update("delete from " + table + " where partnership = ?", sandbox.value());
     }
+    // expired rather than deleted, so that their files are removed with them
+    sql.update(
+        "update referral_draft set content = '', kept_until = used_at where partnership = ?",
+        sandbox.value());
     sql.update(
         "update callback set address = '', secret = '', earlier = null, earlier_until = null,"
             + " ended_at = coalesce(ended_at, set_at) where partnership = ?",

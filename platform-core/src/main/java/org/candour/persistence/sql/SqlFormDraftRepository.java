@@ -82,9 +82,16 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
   @Override
   public List<PersonId> authors(PartnershipId partnership, Instant now) {
     return sql.query(
-        "select distinct person" + DRAFTS + " and kept_until > ?",
+        "select distinct person"
+            + DRAFTS
+            + " and kept_until > ? union select person from referral_draft"
+            + " where partnership = ? and person <> '' and kept_until > ?",
         row -> new PersonId(row.getString(1)),
-        List.of(partnership.value(), SqlTimestamps.forComparison(now)));
+        List.of(
+            partnership.value(),
+            SqlTimestamps.forComparison(now),
+            partnership.value(),
+            SqlTimestamps.forComparison(now)));
   }
 
   private static FormDraftRow row(ResultSet row) throws SQLException {
@@ -111,5 +118,31 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
     } catch (IOException e) {
       throw new IllegalStateException("Cannot parse a draft", e);
     }
+  }
+
+  @Override
+  public void markSaved(
+      PartnershipId partnership, PersonId person, String form, Instant now, Instant until) {
+    List<String> drafts =
+        sql.query(
+            "select id" + DRAFTS + " and id like ? limit 1",
+            row -> row.getString(1),
+            List.of(partnership.value(), form + "%"));
+    if (!drafts.isEmpty()) {
+      sql.update(
+          "delete from kept_form where partnership = ? and person = ? and id = ?",
+          partnership.value(),
+          person.value(),
+          form);
+      close(partnership, person, form, now, until);
+    }
+  }
+
+  @Override
+  public List<Instant> savesOf(PartnershipId partnership, String form) {
+    return sql.query(
+        "select kept_at from kept_form where partnership = ? and id = ?",
+        row -> SqlTimestamps.read(row, "kept_at").orElseThrow(),
+        List.of(partnership.value(), form));
   }
 }

@@ -53,6 +53,11 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   }
 
   @Override
+  public List<PartnershipId> withExpiredReferralDrafts(Instant now) {
+    return partnershipsWhere(exists("referral_draft", "w.kept_until <= ?"), timestamps(now));
+  }
+
+  @Override
   public List<PartnershipId> withFilesToMaintain(List<PartnershipId> among) {
     if (among.isEmpty()) {
       return List.of();

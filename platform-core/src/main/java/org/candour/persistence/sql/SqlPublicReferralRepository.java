@@ -2,6 +2,7 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.referral.PublicReferralRepository;
@@ -176,6 +177,25 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
   }
 
   @Override
+  public void redact(
+      PartnershipId partnership,
+      String reference,
+      ByteString answers,
+      String reason,
+      boolean dropEmail) {
+    sql.update(
+        "update public_referral set content = ?, reason = ?, fingerprint = null,"
+            + " email = if(?, null, email)"
+            + ONE
+            + " and content is not null",
+        answers.array(),
+        reason,
+        dropEmail,
+        partnership.value(),
+        reference);
+  }
+
+  @Override
   public void erase(PartnershipId partnership, String reference) {
     String tenant = partnership.value();
     sql.update(
@@ -193,9 +213,21 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
     sql.update("delete" + FILES, tenant, reference);
     sql.update(
         "update public_referral set state = 'ERASED', content = null, reason = '',"
-            + " email = null, fingerprint = null, held = false"
+            + " fingerprint = null, held = false"
             + ONE,
         tenant,
         reference);
+    forgetAddresses(partnership, Instant.EPOCH);
+  }
+
+  @Override
+  public void forgetAddresses(PartnershipId partnership, Instant staleBefore) {
+    sql.update(
+        "update public_referral r set email = null where r.partnership = ? and r.state = 'ERASED'"
+            + " and r.email is not null and not exists (select 1 from outbox o"
+            + " where o.partnership = r.partnership and o.state = 'waiting'"
+            + " and o.about = r.reference and o.put_at >= ?)",
+        partnership.value(),
+        SqlTimestamps.forComparison(staleBefore));
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.cases;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CaseCommand;
@@ -19,10 +21,15 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.reporting.figures.FigureQuery;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
@@ -191,5 +198,37 @@ class CaseClosureTest {
         List.of("NS-H-01", "NS-H-06", "NS-H-07"),
         left.due().stream().map(ListRows.WorkRow::rule).toList());
     assertTrue(left.seats().stream().anyMatch(s -> s.contains("Review Panel")), left.toString());
+  }
+
+  @Test
+  void a_case_passed_on_is_listed_and_counted_as_such_and_its_erasure_names_the_area(TestStore db) {
+    TenantUser user = holder(db, MANAGER);
+    String reference = refer(db, user);
+
+    done(
+        casework(db)
+            .cases()
+            .execute(
+                user,
+                reference,
+                new ReviewCommand.PassOn("Eastshire", Optional.of("E-1"), LondonTime.dayOf(NOW)),
+                CommandOptions.now()));
+
+    assertEquals("Passed to another area", row(db, user, reference).statusLabel());
+    assertEquals(List.of(), due(db, user, reference));
+    Figures figures =
+        new QueryRunner(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW)
+            .read(user, request -> new FigureQuery(request).thisYear())
+            .orElseThrow();
+    assertThat(Measure.values())
+        .filteredOn(measure -> figures.count(measure) > 0)
+        .containsExactly(Measure.PASSED_ON);
+    assertThat(
+            casework(db)
+                .erasure()
+                .preview(user, new ErasureScope.Case(reference), Set.of())
+                .orElseThrow()
+                .otherAreas())
+        .containsExactly("Eastshire");
   }
 }

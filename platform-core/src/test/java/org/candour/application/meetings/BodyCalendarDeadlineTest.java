@@ -12,13 +12,18 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.policy.calendar.DeadlineRecalculator;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -34,9 +39,12 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.BackwardLimit;
 import org.candour.domain.time.CountingConvention;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingDays;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.summary.ReviewSummary;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -173,5 +181,59 @@ class BodyCalendarDeadlineTest {
     assertEquals(Optional.of(LocalDate.of(2026, 1, 29)), office.due(reference));
     assertEquals(List.of(Instant.parse("2026-01-30T00:00:00Z")), office.listed());
     assertEquals(List.of(), office.listed(), "each once");
+  }
+
+  @Test
+  void and_moves_in_the_figures_once_the_case_is_closed(TestStore db) {
+    Office office = Office.staffed(db);
+    String reference = office.refer();
+    String meeting =
+        done(office
+                .casework()
+                .meetings()
+                .call(
+                    office.user(),
+                    "board",
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    for (CaseCommand command :
+        List.<CaseCommand>of(
+            new ProgressCommand.DoStep(
+                "review-1", PAPER, Optional.empty(), Optional.empty(), Map.of()),
+            new ReviewCommand.PassOn(
+                "Eastshire", Optional.empty(), LondonTime.dayOf(TestStore.NOW)))) {
+      done(
+          office
+              .casework()
+              .cases()
+              .execute(office.user(), reference, command, CommandOptions.now()));
+    }
+    assertEquals(1, missedDeadlines(office));
+
+    done(
+        office
+            .casework()
+            .meetings()
+            .execute(
+                office.user(),
+                "board",
+                meeting,
+                new ScheduleCommand.MoveMeeting(WEEK_AFTER),
+                CommandOptions.now()));
+
+    assertEquals(0, missedDeadlines(office));
+  }
+
+  private static int missedDeadlines(Office office) {
+    return new QueryRunner(office.db().store(), office.cache(), () -> TestStore.NOW)
+        .read(
+            office.user(),
+            request -> new ReviewSummaryQuery(request).read().includingConflicts().get(0))
+        .flatMap(ReviewSummary::conduct)
+        .orElseThrow()
+        .count(ReviewFigures.Concern.LATE);
   }
 }

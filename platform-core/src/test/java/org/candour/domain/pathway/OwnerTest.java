@@ -68,4 +68,22 @@ class OwnerTest {
     assertEquals(
         "Northshire Police", new Owner.OfAgency("police", "Northshire Police").displayText());
   }
+
+  @Test
+  void every_agency_leaves_out_neighbours() {
+    Register register =
+        new Register(
+            List.of(
+                new Agency("council", "Council", Set.of(), Optional.empty()),
+                new Agency(
+                    "others", "Other areas", Set.of("outside-partnership"), Optional.empty()),
+                new Agency(
+                    "south", "Southshire", Set.of(), Optional.empty(), Optional.of("others"))),
+            List.of());
+
+    assertEquals(
+        Set.of("council"),
+        new Owner.EveryAgency(Optional.empty(), "every agency").asked(Set.of(), register));
+    assertTrue(register.isOutsidePartnership("south"));
+  }
 }

@@ -66,8 +66,7 @@ final class ReportActions {
                 .findFirst()
                 .orElseGet(
                     () -> ExamplePeople.person(action.by().orElseGet(run::businessUnitMember)));
-    ReportContent content =
-        ReportContent.of(run.framework(), run.status(), review, run.caseFile().journal());
+    ReportContent content = ReportContent.of(run.framework(), run.status(), review, run.caseFile());
     List<JournalEvent> events = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
       Map<String, Value> answers = new HashMap<>();

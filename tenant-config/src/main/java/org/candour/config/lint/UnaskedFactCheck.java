@@ -84,6 +84,9 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
     return Stream.of(
             review.onlyWhen().stream().flatMap(Criterion::factIds),
             review.tests().stream().flatMap(test -> test.criterion().factIds()),
+            review.referral().warnings().stream()
+                .flatMap(warning -> warning.onlyWhen().stream())
+                .flatMap(Criterion::factIds),
             review.prohibits().stream()
                 .flatMap(prohibition -> prohibition.onlyWhen().stream())
                 .flatMap(Criterion::factIds),

@@ -144,6 +144,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
         referral.by(),
         referral.facts(),
         Stream.concat(builtIn, referral.questions().stream()).toList(),
-        referral.reasonRule());
+        referral.reasonRule(),
+        referral.warnings());
   }
 }

@@ -9,6 +9,7 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Prohibition;
+import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Rule;
@@ -109,6 +110,16 @@ public final class ReviewParser {
         new OwnerParser(context).all(section, "by"),
         facts,
         new QuestionListParser(context).questions(section, Set.of()),
-        section.optionalText("reason").map(context.rules()::resolve));
+        section.optionalText("reason").map(context.rules()::resolve),
+        section.items("warnings").stream()
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::warning))
+            .toList());
+  }
+
+  private ReferralWarning warning(YamlSection section) {
+    return new ReferralWarning(
+        context.rules().of(section),
+        section.text("advice"),
+        new CriterionParser(context).parseOptional(section, "when"));
   }
 }

@@ -6,6 +6,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Prohibition;
+import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Rule;
@@ -67,7 +68,11 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
         .addStatement(
             rule,
             "Category",
-            "For comparison with other partnerships, this counts as: " + type.concept() + ".");
+            type.isLedElsewhere()
+                ? "Another area leads this review. It counts as a contribution, not as a referral."
+                : "For comparison with other partnerships, this counts as: "
+                    + type.concept()
+                    + ".");
     if (!type.measuredBy().isEmpty()) {
       List<String> steps =
           type.measuredBy().stream()
@@ -175,6 +180,15 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
                 clauses
                     .forKey("reason")
                     .addStatement(rule, "Questions", "The referral must give a reason."));
+    for (ReferralWarning warning : referral.warnings()) {
+      clauses
+          .forKey("warnings")
+          .addStatement(
+              warning.rule(),
+              "Warnings",
+              new ConditionDescriber(displayNames, warning.onlyWhen())
+                  .appendTo("The referral gets the warning “" + warning.advice() + "”"));
+    }
     new QuestionDescriber(displayNames, referral.questions(), List.of())
         .addTo(clauses, referral.rule());
     return new PolicyChapter(

@@ -262,7 +262,9 @@ final class NationalRules {
       // It is compared under its own rule, or it is an optional question.
       return;
     } else if (key.equals("when") || key.equals("for")) {
-      if (now.exists() && !withoutWording(old).equals(withoutWording(now))) {
+      if (now.exists()
+          && !withoutWording(old).equals(withoutWording(now))
+          && !(after.at(at).has("duty") && implies(withoutWording(old), withoutWording(now)))) {
         report(rule, path, "applies to different cases");
       }
     } else if (old.isMapping()
@@ -328,6 +330,20 @@ final class NationalRules {
       return withoutWording(node.items().get(0));
     }
     return node.map(NationalRules::withoutWording).remove("words", "name");
+  }
+
+  /**
+   * Whether the new condition holds in every case where the old one did, so a duty is still owed
+   * there.
+   */
+  private static boolean implies(PolicyNode old, PolicyNode now) {
+    if (now.isList()) {
+      return now.items().stream().allMatch(part -> implies(old, part));
+    }
+    return old.equals(now)
+        || (old.isList() && old.items().stream().anyMatch(part -> implies(part, now)))
+        || (now.keys().equals(List.of("any of"))
+            && now.items("any of").stream().anyMatch(part -> implies(old, part)));
   }
 
   private void compareStep(ReviewType review, Step step) {

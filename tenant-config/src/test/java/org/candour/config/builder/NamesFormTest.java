@@ -17,7 +17,7 @@ class NamesFormTest {
         "new-agencies.2.name: Probation");
     assertThat(author.framework().agencies().values())
         .extracting(Agency::name)
-        .hasSize(7)
+        .hasSize(8)
         .contains("Aldermere Council", "St Anne's", "Probation");
     assertThat(author.value("agencies.council.is")).contains("local-authority");
   }

@@ -50,6 +50,13 @@ class NationalRulesTest {
   }
 
   @Test
+  void aDutyThatIsOwedInMoreCasesIsNotWeakened() {
+    String when = "case duties.care-death-notice.when";
+    assertThat(departures(put(BASE, when, Map.of("fact", "died")))).isEmpty();
+    assertWeakened(put(BASE, when, Map.of("fact", "care-leaver")), "applies to different cases");
+  }
+
+  @Test
   void soIsEveryWayOfRelaxingAStep() {
     assertWeakened(put(BASE, NOTICE + ".when", Map.of("fact", "died")), "applies in fewer cases");
     assertWeakened(put(BASE, NOTICE + ".tells", List.of("safeguarding-partners")), "changed");
@@ -57,9 +64,10 @@ class NationalRulesTest {
         remove(BASE, "reviews.rapid-review.steps.decision.after"),
         "no longer waits for “National Panel notified”");
     assertWeakened(remove(BASE, "reviews.rapid-review.steps.decision.asks.panel-view"), "removed");
-    assertThat(departures(remove(BASE, "reviews.death-notice")))
+    assertThat(departures(remove(remove(BASE, "reviews.led-elsewhere"), "reviews.death-notice")))
         .extracting(Departure::at)
-        .containsExactlyInAnyOrder("reviews.death-notice", "case duties.care-leaver-notice");
+        .containsExactlyInAnyOrder(
+            "reviews.death-notice", "reviews.led-elsewhere", "case duties.care-leaver-notice");
   }
 
   @Test

@@ -43,11 +43,14 @@ class ReviewRemovalTest {
 
   @Test
   void removes_its_papers_duties_and_examples() {
-    PolicyText draft = without(TEMPLATE, "partners-yearly-report", "rapid-review", "death-notice");
+    PolicyText draft =
+        without(
+            TEMPLATE, "partners-yearly-report", "rapid-review", "death-notice", "led-elsewhere");
 
     PolicyNode root = YamlLayout.rootOf(draft.text());
     assertThat(root.get("papers").keys())
-        .containsExactly("adult-review-drafts", "domestic-abuse-review-drafts");
+        .containsExactly(
+            "adult-review-drafts", "joint-review-drafts", "domestic-abuse-review-drafts");
     assertThat(root.get("duties").keys()).containsExactly("scrutiny", "adults-report");
     assertThat(root.get("case duties").keys()).containsExactly("family-promises");
     assertThat(draft.examples()).contains("adult-review").doesNotContain("rapid-review");

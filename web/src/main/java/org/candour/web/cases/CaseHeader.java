@@ -4,17 +4,14 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.ScrutinyAuditEvent.ScrutinyReportSubmitted;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.OpenedByMistake;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -26,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The header shown on every page of a case.
  *
- * @param mistake the notice that the case was opened by mistake; its strings are empty otherwise
+ * @param closed the notice that the case was closed; its strings are empty otherwise
  * @param erased the date on which the case was erased at the end of its retention period; empty if
  *     it was not
- * @param setAside the URL where the business unit closes it as opened by mistake; empty if
- *     unavailable
+ * @param setAside the URL where the business unit closes it; empty if unavailable
  * @param guidance the policy's guidance for the work on this page
  */
 public record CaseHeader(
@@ -39,61 +35,11 @@ public record CaseHeader(
     CaseIdentity identity,
     String base,
     CaseNavigation navigation,
-    Mistake mistake,
+    ClosureNotice closed,
     String erased,
     String setAside,
     List<String> guidance,
     ChallengeList challenges) {
-
-  /**
-   * The notice that a case was opened by mistake.
-   *
-   * @param message the notice text; empty if the case was not opened by mistake
-   * @param why the reason given
-   * @param instead the reference of the case that it duplicates; empty if there is none
-   * @param href the URL of that case; empty if the user has no access to it
-   * @param withdraw the URL where the business unit withdraws the notice; empty for other users
-   */
-  public record Mistake(String message, String why, String instead, String href, String withdraw) {
-    static Mistake of(CaseView view, String base) {
-      return view.assessment()
-          .mistake()
-          .map(
-              openedByMistake ->
-                  new Mistake(
-                      message(view, openedByMistake),
-                      why(view, openedByMistake),
-                      openedByMistake.instead().orElse(""),
-                      "",
-                      withdraw(view, base, openedByMistake)))
-          .orElseGet(() -> new Mistake("", "", "", "", ""));
-    }
-
-    private static String withdraw(CaseView view, String base, OpenedByMistake openedByMistake) {
-      return view.canReopen()
-          ? base
-              + Urls.of("history", Long.toString(openedByMistake.sequence()), "correct")
-              + "?field="
-              + Corrected.WITHDRAWN
-          : "";
-    }
-
-    private static String message(CaseView view, OpenedByMistake openedByMistake) {
-      return (view.assessment().matter().isPresent() ? "This" : "This case")
-          + " was opened by mistake. It was closed on "
-          + openedByMistake.when().displayText()
-          + ". Its history is kept, and it has no tasks.";
-    }
-
-    private static String why(CaseView view, OpenedByMistake openedByMistake) {
-      return view.history().stream()
-          .filter(entry -> entry.sequence() == openedByMistake.sequence())
-          .flatMap(entry -> Stream.ofNullable(entry.event().answers().get("reason")))
-          .map(reason -> reason.open().displayText())
-          .findFirst()
-          .orElse("");
-    }
-  }
 
   /**
    * Builds the header of a page.
@@ -109,7 +55,7 @@ public record CaseHeader(
         CaseIdentity.of(view),
         base,
         CaseNavigation.of(view, activeTab),
-        Mistake.of(view, base),
+        ClosureNotice.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
         view.canSetAsideNow() ? base + "/set-aside" : "",
         StepGuidance.onTab(view, activeTab),
@@ -118,12 +64,11 @@ public record CaseHeader(
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
   public CaseHeader withDuplicateLink(Predicate<String> canOpen) {
-    if (mistake.instead().isEmpty() || !canOpen.test(mistake.instead())) {
+    if (closed.instead().isEmpty() || !canOpen.test(closed.instead())) {
       return this;
     }
-    String href = base.substring(0, base.lastIndexOf('/')) + Urls.of(mistake.instead());
-    Mistake linked =
-        new Mistake(mistake.message(), mistake.why(), mistake.instead(), href, mistake.withdraw());
+    String href = base.substring(0, base.lastIndexOf('/')) + Urls.of(closed.instead());
+    ClosureNotice linked = closed.linkedTo(href);
     return new CaseHeader(
         reference,
         title,

@@ -54,6 +54,7 @@ public record CaseListFilters(
         List.of(
             pick("open", "Live", filter.status()),
             pick("concluded", "Concluded", filter.status()),
+            pick(JournalWriter.PASSED_ON, "Passed to another area", filter.status()),
             pick(JournalWriter.MISTAKE, "Opened by mistake", filter.status())),
         types.stream().map(type -> pick(type.id(), type.name(), chosen.type())).toList(),
         types.stream()

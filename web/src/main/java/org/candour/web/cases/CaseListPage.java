@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.work.search.SearchResults;
@@ -33,6 +32,8 @@ public record CaseListPage(
     FormPager searchPager,
     List<Link> meetings,
     String meetingsShown,
+    List<Link> referrals,
+    String referralsShown,
     List<String> notSearched,
     String sheet,
     String sheetLabel,
@@ -76,6 +77,8 @@ public record CaseListPage(
         FormPager.of(results.longerList()),
         results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
         FormPager.of(results.meetings()).shown(),
+        results.referrals().rows().stream().map(referral -> link(referral, base)).toList(),
+        FormPager.of(results.referrals()).shown(),
         results.notSearched(),
         base + "/spreadsheets/cases?" + spreadsheetQuery(page.rows(), text, filter),
         onlyThisPage ? "Download this page as a spreadsheet" : "Download as a spreadsheet",
@@ -88,6 +91,16 @@ public record CaseListPage(
         base
             + Urls.of(
                 "meetings", match.body(), match.meeting(), match.inMinutes() ? "minutes" : "files"),
+        false);
+  }
+
+  private static Link link(SearchResults.ReferralMatch match, String base) {
+    return new Link(
+        match.reference()
+            + ", received "
+            + LondonTime.format(LondonTime.dayOf(match.received()))
+            + (match.declined() ? " (declined)" : " (waiting)"),
+        base + Urls.of("referrals", match.reference()),
         false);
   }
 
@@ -129,7 +142,7 @@ public record CaseListPage(
 
   /** Falls back to the case's status for a reader who may see no review's progress. */
   private static List<Review> reviews(ListRows.CaseRow row) {
-    if (row.reviews().isEmpty() || row.status().equals(JournalWriter.MISTAKE)) {
+    if (row.reviews().isEmpty() || row.wasClosedEarly()) {
       return List.of(
           new Review(
               row.reviewType(), row.status().equals("open") ? "Live" : row.statusLabel(), ""));

@@ -56,7 +56,7 @@ public record KnownFactsPage(
     return new KnownFactsPage(
         head,
         AnswerLine.of(fields, view.assessment().facts().values()),
-        view.assessment().mistake().isEmpty() && !view.isLimited() ? head.base() + "/facts" : "",
+        view.assessment().closure().isEmpty() && !view.isLimited() ? head.base() + "/facts" : "",
         several ? List.of() : tested(view, subjects.get(0)),
         several
             ? subjects.stream().map(subject -> subject(view, subject, head)).toList()

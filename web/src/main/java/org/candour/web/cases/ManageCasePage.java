@@ -15,7 +15,7 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
     String base = head.base();
     String noun = head.identity().noun();
     boolean live =
-        view.assessment().mistake().isEmpty() && !view.isLimited() && !head.identity().matter();
+        view.assessment().closure().isEmpty() && !view.isLimited() && !head.identity().matter();
     List<OptionCard> options = new ArrayList<>();
     if (live) {
       options.add(
@@ -72,9 +72,9 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
     if (!head.setAside().isEmpty()) {
       options.add(
           new OptionCard(
-              "Close a " + noun + " opened by mistake",
-              "Close a duplicate or mistaken "
-                  + (head.identity().matter() ? noun : "referral")
+              "Close this " + noun,
+              "Use this if it was opened by mistake"
+                  + (head.identity().matter() ? "" : " or passed to another area")
                   + ". Its history is kept.",
               head.setAside()));
     }

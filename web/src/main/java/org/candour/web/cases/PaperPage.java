@@ -10,6 +10,7 @@ import org.candour.domain.pathway.Paper;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.common.form.AnswerLine;
 
@@ -81,8 +82,10 @@ public record PaperPage(
 
   private static String from(PaperSource paperSource, CaseView view) {
     return paperSource
-            .agency()
-            .map(id -> FrameworkNames.agency(view.framework(), id) + ", ")
+            .referral()
+            .map(CaseReferral::from)
+            .or(() -> paperSource.agency().map(id -> FrameworkNames.agency(view.framework(), id)))
+            .map(name -> name + ", ")
             .orElse("")
         + paperSource.when();
   }

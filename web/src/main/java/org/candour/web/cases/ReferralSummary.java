@@ -1,40 +1,51 @@
 package org.candour.web.cases;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.application.cases.referral.SentReferral;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.validation.Journal;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * The referrer's account of what happened.
+ * A referral's card on the overview.
  *
- * @param question the question that it answers; empty if that asks simply what happened
- * @param text the answer, shortened; empty if the referral has no narrative answer
+ * @param text the start of the referrer's account; empty if the referral has no narrative answer
+ * @param keyAnswers the other area that it names, and how people are being kept safe
  * @param href the URL of the whole referral
  */
-public record ReferralSummary(String question, String text, String href) {
+public record ReferralSummary(
+    String from, String received, String text, List<FormattedAnswer> keyAnswers, String href) {
+
   private static final int LONGEST = 600;
 
-  public static Optional<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
-    return Journal.of(view.history()).known().stream()
-        .filter(
-            entry ->
-                entry.event() instanceof ReviewEvent.ReviewOpened opened
-                    && opened.review().equals(review.review()))
-        .findFirst()
-        .map(entry -> of(entry, review, view, HistoryItem.url(base, entry.sequence())));
+  public static List<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
+    return view.referrals().of(review.review()).stream()
+        .map(referral -> of(referral, Incident.account(view, review, referral), base))
+        .toList();
   }
 
   private static ReferralSummary of(
-      KnownEntry referral, ReviewStatus review, CaseView view, String href) {
-    return Incident.account(view, review, referral.event().answers())
-        .map(account -> new ReferralSummary(account.question(), shorten(account.text()), href))
-        .orElse(new ReferralSummary("", referral.isOutside() ? addedUnderWay(referral) : "", href));
+      CaseReferral referral, Optional<Incident.Account> account, String base) {
+    SentReferral sent = SentReferral.of(referral);
+    return new ReferralSummary(
+        referral.from(),
+        LondonTime.format(referral.received().day()),
+        account
+            .map(given -> shorten(given.text()))
+            .orElseGet(() -> referral.entry().isOutside() ? addedUnderWay(referral.entry()) : ""),
+        Stream.of(Meaning.OTHER_AREA, Meaning.PRESENT_SAFETY)
+            .flatMap(meaning -> sent.answersMeaning(meaning).stream())
+            .toList(),
+        base + "/referrals/" + referral.sequence());
   }
 
   private static String shorten(String text) {

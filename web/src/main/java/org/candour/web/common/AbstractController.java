@@ -95,7 +95,7 @@ public abstract class AbstractController {
     }
   }
 
-  private PartnershipId partnershipId() {
+  protected PartnershipId partnershipId() {
     try {
       return new PartnershipId(partnership);
     } catch (IllegalArgumentException malformed) {

@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 public enum FlashMessage {
   REFERRED("Referral received. The review has started."),
   REFERRAL_ACCEPTED("Referral accepted. Its deadlines count from when it was received."),
-  REFERRAL_ADDED("The referral has been added to this case as a shared note, with any files."),
+  REFERRAL_ADDED("The referral has been added to this case, with any files."),
   REFERRAL_DECLINED("Referral declined."),
   REFERRALS_DECLINED("The referrals that you selected have been declined."),
   REFERRAL_ERASED("The referral has been erased."),
+  REFERRAL_CONFLICT(
+      "Your conflict of interest has been recorded. You can no longer see that referral."),
   REFERRAL_FORM_ON("The public referral form is on."),
   REFERRAL_FORM_OFF("The public referral form is off."),
   SENT_BEFORE(
@@ -105,7 +107,8 @@ public enum FlashMessage {
   PRIVACY_NOTICE_INCOMPLETE(
       "Privacy notice saved, but it is not complete and visitors can see it."),
   DRAFTED("The draft has been saved. Your policy in force has not changed."),
-  KEPT_BOTH("The draft has been saved. It also keeps the changes that your colleagues made."),
+  KEPT_BOTH(
+      "The draft has been saved. It also keeps the changes made in another tab or by someone else."),
   THROWN_AWAY("The draft has been deleted. Your policy in force has not changed."),
   SENT_FOR_APPROVAL("The draft has been sent for approval."),
   PUBLISHED("The version has been approved. It takes effect on its start date."),

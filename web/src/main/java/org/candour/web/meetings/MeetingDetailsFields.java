@@ -33,6 +33,13 @@ public record MeetingDetailsFields(String place, List<Pick> lengths, String link
         details.link());
   }
 
+  public static FormData stored(MeetingDetails details) {
+    return FormData.empty()
+        .with(LINK, details.link())
+        .with(PLACE, details.place())
+        .with(MINUTES, details.minutes().orElse(MeetingDetails.DEFAULT_MINUTES).toString());
+  }
+
   /** Returns the submitted details. A field that the form did not have keeps its current value. */
   public static MeetingDetails read(FormData form, MeetingDetails current) {
     return new MeetingDetails(

@@ -33,7 +33,9 @@ public record RsvpPanel(
     String summary,
     List<Pick> people,
     String comes,
-    List<Pick> deputies) {
+    List<Pick> deputies,
+    FormData storedReply,
+    FormData storedDetails) {
   public static final Control<PersonId> PERSON =
       MeetingControls.person("expected", "Select the person who has replied");
   public static final Control<String> COMES =
@@ -60,7 +62,14 @@ public record RsvpPanel(
             invitees.stream().map(Invitee::person),
             PERSON.find(formData).orElse(view.caller().user().person()).value()),
         COMES.find(formData).orElse(ownReply(view)),
-        picks(view, deputies, formData.text(DEPUTY)));
+        picks(view, deputies, formData.text(DEPUTY)),
+        replyOf(view),
+        MeetingDetailsFields.stored(view.details()));
+  }
+
+  /** Returns the user's own reply, as the form shows it. */
+  public static FormData replyOf(MeetingView view) {
+    return FormData.empty().with(COMES.name(), ownReply(view));
   }
 
   private static List<Pick> picks(MeetingView view, Stream<PersonId> people, String selected) {

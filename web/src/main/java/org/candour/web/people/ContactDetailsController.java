@@ -28,16 +28,16 @@ public class ContactDetailsController extends AbstractController {
   @GET
   public Response form(@Context UriInfo here) {
     ContactDetailsForm form = open(new FormData(here.getQueryParameters()));
-    return form.flow().show(form.stored());
+    return form.flow().show();
   }
 
   @POST
-  public Response send(FormData data) {
-    ContactDetailsForm form = open(data);
+  public Response send(FormData sent) {
+    ContactDetailsForm form = open(sent);
     return form.flow()
-        .submit(
-            data,
-            options -> peopleService.execute(user(), form.command(data), options),
+        .save(
+            sent,
+            (data, options) -> peopleService.execute(user(), form.command(data), options),
             PeopleUrls.person(form.caller(), form.person()),
             FlashMessage.RECORDED);
   }

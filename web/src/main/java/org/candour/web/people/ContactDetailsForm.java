@@ -43,6 +43,7 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller) {
 
   FormFlow flow() {
     return FormFlow.of(form -> page())
+        .editing(stored())
         .controls(FROM, UNTIL)
         .refusalAt(HowToReach.TELEPHONE, TELEPHONE.name())
         .refusalAt(HowToReach.COVERED_BY, BY.name())

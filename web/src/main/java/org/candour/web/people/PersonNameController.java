@@ -19,6 +19,7 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 
 /** Adds or renames a person. */
 @Path("p/{partnership}/people/name")
@@ -29,20 +30,26 @@ public class PersonNameController extends AbstractController {
 
   @GET
   public Response form(@Context UriInfo here) {
-    return open().flow().show(new FormData(here.getQueryParameters()));
+    PersonNameForm form = open();
+    FormData query = new FormData(here.getQueryParameters());
+    return form.flow().editing(form.stored(query)).show(query);
   }
 
   @POST
   @HasPreview
-  public Response send(FormData data) {
+  public Response send(FormData sent) {
     PersonNameForm form = open();
-    return form.flow()
-        .submit(
-            data,
-            options -> peopleService.execute(user(), form.command(data), options),
-            view ->
-                PageResponses.redirectTo(
-                    PeopleUrls.person(form.caller(), form.person(data)), FlashMessage.NAMED));
+    FormFlow flow = form.flow().editing(form.stored(sent));
+    return flow.merge(sent, data -> save(flow, form, data));
+  }
+
+  private Response save(FormFlow flow, PersonNameForm form, FormData data) {
+    return flow.submit(
+        data,
+        options -> peopleService.execute(user(), form.command(data), options),
+        view ->
+            PageResponses.redirectTo(
+                PeopleUrls.person(form.caller(), form.person(data)), FlashMessage.NAMED));
   }
 
   private PersonNameForm open() {

@@ -54,6 +54,19 @@ record PersonNameForm(PeopleView view, Caller caller) {
         .preview(data -> page("people/name-check.vm", data));
   }
 
+  /** Returns the details of the person whom the form renames; none if it adds one. */
+  FormData stored(FormData data) {
+    return known(data)
+        .filter(person -> !data.is("adding", "yes"))
+        .map(
+            person ->
+                FormData.empty()
+                    .with(PERSON.name(), person.value())
+                    .with(NAME.name(), currentName(data))
+                    .with(ADDRESS.name(), currentAddress(data)))
+        .orElseGet(FormData::empty);
+  }
+
   /** An empty address removes the current one. */
   PersonCommand.NamePerson command(FormData data) {
     String address = data.text(ADDRESS.name());

@@ -2,6 +2,7 @@ package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,9 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
+import org.candour.domain.journal.ReviewEvent.CasePassedOn;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
@@ -243,5 +246,21 @@ class CaseOverviewTest {
           .doesNotHaveDuplicates()
           .allMatch(x -> x > 0 && x < 100);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void names_the_area_that_a_case_was_passed_to(CasePageFixture fixture) {
+    CaseView view =
+        fixture
+            .with(
+                new CasePassedOn(
+                    LocalDate.of(2026, 3, 2),
+                    Map.of(CasePassedOn.AREA, new Value.Text("Eastshire"))))
+            .view();
+
+    assertThat(html(view, page(view, null)))
+        .contains("Other area: Eastshire", "agreed on 2 March 2026", "Reopen this case")
+        .doesNotContain("by mistake");
   }
 }

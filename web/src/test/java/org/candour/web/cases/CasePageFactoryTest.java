@@ -225,7 +225,8 @@ class CasePageFactoryTest {
             new OnDate(LocalDate.of(2026, 1, 14)),
             false,
             Optional.of("Nothing <held>"),
-            List.of(LineFixture.of("What is held?", "Two <notes>.")));
+            List.of(LineFixture.of("What is held?", "Two <notes>.")),
+            Optional.empty());
     String page = paper(scenes.view(), List.of(given), null);
     assertTrue(page.contains("Information &lt;returned&gt;</h2>"), page);
     assertTrue(page.contains("14 January 2026"), page);
@@ -251,7 +252,7 @@ class CasePageFactoryTest {
                             Journal.of(view.history()),
                             CasePageFixture.NOW,
                             SeenSubjects.NONE)
-                        .sources().stream())
+                        .sources(view.frameworks().versions()).stream())
             .filter(source -> source.step().equals("agency-summaries"))
             .toList();
     String page = paper(withPapers().view(), ticked, null);
@@ -282,7 +283,8 @@ class CasePageFactoryTest {
             new OnDate(LocalDate.of(2026, 1, 15)),
             false,
             Optional.of("Not <involved>"),
-            List.of());
+            List.of(),
+            Optional.empty());
     String page = paper(scenes.view(), List.of(none), merged);
     assertTrue(page.contains("2 returns have no entries"), page);
     assertTrue(page.contains("Not &lt;involved&gt;"), page);

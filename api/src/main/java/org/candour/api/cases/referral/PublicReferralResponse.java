@@ -2,7 +2,6 @@ package org.candour.api.cases.referral;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
@@ -19,7 +18,10 @@ public record PublicReferralResponse(
     List<SentAnswer> answers,
     List<SentFile> files,
     Optional<String> reason,
-    Optional<String> caseReference)
+    Optional<String> caseReference,
+    List<String> warnings,
+    List<String> namedMembers,
+    List<String> conflicts)
     implements JsonResponse {
   /** A referral without anything that was typed. */
   public record Summary(
@@ -46,7 +48,16 @@ public record PublicReferralResponse(
   }
 
   /** An answer as the page shows it. */
-  public record SentAnswer(String heading, String question, String answer) {}
+  public record SentAnswer(String heading, String question, String answer) {
+    static List<SentAnswer> in(SentReferral sent) {
+      return sent.parts().stream()
+          .flatMap(
+              part ->
+                  part.answers().stream()
+                      .map(given -> new SentAnswer(part.title(), given.label(), given.answer())))
+          .toList();
+    }
+  }
 
   /** A file that came with the referral. */
   public record SentFile(String id, String name, long length, FileView.State state) {}
@@ -66,19 +77,16 @@ public record PublicReferralResponse(
   }
 
   static PublicReferralResponse of(PublicReferralView view) {
-    List<SentAnswer> answers = new ArrayList<>();
-    for (SentReferral.Part part : view.sent().map(SentReferral::parts).orElse(List.of())) {
-      part.answers()
-          .forEach(
-              answer -> answers.add(new SentAnswer(part.title(), answer.label(), answer.answer())));
-    }
     return new PublicReferralResponse(
         Summary.of(view.item()),
-        answers,
+        view.sent().map(SentAnswer::in).orElse(List.of()),
         view.files().stream()
             .map(file -> new SentFile(file.id(), file.name(), file.file().length(), file.state()))
             .toList(),
         Optional.of(view.reason()).filter(text -> !text.isEmpty()),
-        view.caseReference());
+        view.caseReference(),
+        view.warnings(),
+        view.named().stream().map(member -> member.person().value()).toList(),
+        view.conflicts().stream().map(member -> member.person().value()).toList());
   }
 }

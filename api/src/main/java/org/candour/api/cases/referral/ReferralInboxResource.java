@@ -22,6 +22,7 @@ import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInboxService;
@@ -41,28 +42,41 @@ import org.jspecify.annotations.Nullable;
 public class ReferralInboxResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  private static final Map<
-          String, BiFunction<String, JsonRequest, PublicReferralCommand.OnReferral>>
-      COMMANDS =
-          Map.of(
-              "accept", ReferralInboxResource::accept,
-              "add-to-case",
-                  (id, json) -> new PublicReferralCommand.AddReferral(id, json.text("case")),
-              "decline",
-                  (referral, json) ->
-                      new PublicReferralCommand.DeclineReferral(referral, json.narrative("reason")),
-              "place-hold",
-                  (referral, json) ->
-                      new PublicReferralCommand.HoldReferral(
-                          referral, true, json.narrative("reason")),
-              "lift-hold",
-                  (referral, json) ->
-                      new PublicReferralCommand.HoldReferral(
-                          referral, false, json.narrative("reason")),
-              "erase", ReferralInboxResource::erase);
-
   @Inject ReferralInboxService inbox;
   @Inject AttachmentService attachments;
+
+  private Map<String, BiFunction<String, JsonRequest, PublicReferralCommand.OnReferral>>
+      commands() {
+    return Map.of(
+        "accept",
+        ReferralInboxResource::accept,
+        "accept-led-elsewhere",
+        (referral, json) ->
+            new PublicReferralCommand.AcceptAsLedElsewhere(
+                referral,
+                json.text("type"),
+                FrameworkAnswerParsers.questions(caller().framework()).parseAll(json, "answers")),
+        "add-to-case",
+        AddReferralParser::parse,
+        "decline",
+        (referral, json) ->
+            new PublicReferralCommand.DeclineReferral(referral, json.narrative("reason")),
+        "place-hold",
+        (referral, json) ->
+            new PublicReferralCommand.HoldReferral(referral, true, json.narrative("reason")),
+        "lift-hold",
+        (referral, json) ->
+            new PublicReferralCommand.HoldReferral(referral, false, json.narrative("reason")),
+        "declare-conflict",
+        (referral, json) ->
+            new PublicReferralCommand.RecordReferralConflict(referral, json.person("person"), true),
+        "end-conflict",
+        (referral, json) ->
+            new PublicReferralCommand.RecordReferralConflict(
+                referral, json.person("person"), false),
+        "erase",
+        ReferralInboxResource::erase);
+  }
 
   @GET
   public PublicReferralResponse.Listed list(
@@ -129,7 +143,7 @@ public class ReferralInboxResource extends AbstractResource {
   public Response handle(@PathParam("referral") String referral, JsonRequest json) {
     TenantUser user = caller().user();
     PublicReferralCommand.OnReferral command =
-        json.oneOf("do", COMMANDS, ReferralInboxResource::accept).apply(referral, json);
+        json.oneOf("do", commands(), ReferralInboxResource::accept).apply(referral, json);
     CommandOptions options =
         new CommandOptions(
             EntryBasis.ACT,

@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.records.copies.Copy;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
@@ -25,6 +26,7 @@ import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -95,6 +97,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   fallbackTo(CorrectionEvent.Corrected.class)),
               Map.entry(
                   ReviewEvent.CaseSetAside.class, fallbackTo(CorrectionEvent.Corrected.class)),
+              Map.entry(
+                  ReviewEvent.CasePassedOn.class,
+                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
               Map.entry(
                   RetentionEvent.HoldPlaced.class,
                   new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
@@ -239,6 +244,15 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   LearningEvent.SurveySent.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  FurtherReferralEvent.ReferralAdded.class,
+                  new Fallback(DECEMBER_31, NoteEvent.CaseNoteAdded.class)),
+              Map.entry(
+                  FurtherReferralEvent.PersonReferred.class,
+                  new Fallback(DECEMBER_31, NoteEvent.CaseNoteAdded.class)),
+              Map.entry(
+                  FurtherReferralEvent.FactsReferred.class,
+                  new Fallback(DECEMBER_31, NoteEvent.CaseNoteAdded.class)),
+              Map.entry(
                   NoteEvent.CaseNoteAdded.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(
@@ -318,8 +332,15 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   CaseLinkEvent.CaseUnlinked.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  PublicReferralEvent.PublicReferralRedacted.class,
+                  new Fallback(DECEMBER_31, DutyEvent.DutyDone.class)),
+              Map.entry(Copy.Fate.KEPT, new Fallback(DECEMBER_31, Copy.Fate.ON_HOLD)),
+              Map.entry(
                   PublicReferralEvent.ReferralFormSwitched.class,
                   new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
+              Map.entry(
+                  PublicReferralEvent.ReferralConflictRecorded.class,
+                  new Fallback(DECEMBER_31, DutyEvent.DutyDone.class)),
               Map.entry(
                   PublicReferralEvent.PublicReferralHandled.class,
                   new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),

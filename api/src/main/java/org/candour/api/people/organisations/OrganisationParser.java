@@ -11,7 +11,7 @@ public final class OrganisationParser {
 
   public static OrganisationDetails details(JsonRequest json) {
     return new OrganisationDetails(
-        json.text("agency"),
+        json.optionalText("agency").orElse(""),
         json.text("name"),
         json.optionalText("location").orElse(""),
         json.optionalText("mailbox"),

@@ -25,8 +25,12 @@ public record OrganisationResponse(
     Optional<String> telephone,
     boolean archived,
     List<ContactResponse> contacts,
+    Optional<ReferrerResponse> referrer,
     Optional<PeopleResponse.InvitationLinkResponse> link)
     implements JsonResponse {
+
+  /** The unconfirmed details of the person who referred for it. */
+  public record ReferrerResponse(String name, String address, String telephone) {}
 
   /** A person with a current role at an agency or organisation. */
   public record ContactResponse(
@@ -57,6 +61,9 @@ public record OrganisationResponse(
         organisation.telephone(),
         organisation.archived(),
         view.contactsOf(organisation.id()).stream().map(ContactResponse::of).toList(),
+        organisation
+            .referrer()
+            .map(given -> new ReferrerResponse(given.name(), given.address(), given.telephone())),
         link.map(PeopleResponse.InvitationLinkResponse::of));
   }
 }

@@ -29,7 +29,8 @@ public record StoredDataResponse(
       DraftCounts formDrafts,
       int packFiles,
       int savedForms,
-      List<CopyResponse> copies) {
+      List<CopyResponse> copies,
+      List<String> otherAreas) {
     public static ImpactResponse of(ErasureImpact impact) {
       return new ImpactResponse(
           DraftCounts.of(impact.draftReturns()),
@@ -40,7 +41,8 @@ public record StoredDataResponse(
           impact.savedForms(),
           impact.copies().stream()
               .map(copy -> new CopyResponse(copy.label(), copy.fate()))
-              .toList());
+              .toList(),
+          impact.otherAreas());
     }
   }
 

@@ -25,13 +25,14 @@ public record RetentionResponse(
     List<ReasonResponse> against)
     implements JsonResponse {
 
-  /** A retained record: a case, a meeting or a person. */
+  /** A retained record: a case, a referral, a meeting or a person. */
   public record RetainedRecordResponse(
       String title,
       Optional<String> reference,
       Optional<String> body,
       Optional<String> meeting,
       Optional<String> person,
+      Optional<String> referral,
       Optional<LocalDate> until,
       String counted,
       Optional<RuleResponse> rule,
@@ -52,6 +53,9 @@ public record RetentionResponse(
           meeting.map(RetainedRecordId.Meeting::meeting),
           row.of() instanceof RetainedRecordId.Person person
               ? Optional.of(person.subject())
+              : Optional.empty(),
+          row.of() instanceof RetainedRecordId.Referral referral
+              ? Optional.of(referral.subject())
               : Optional.empty(),
           row.until(),
           row.counted(),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.publication.PublishingCase.done;
 import static org.candour.web.cases.referral.ReferralDesk.file;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,6 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
@@ -34,6 +38,7 @@ import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInbox.Filter;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
@@ -48,6 +53,7 @@ import org.candour.application.common.store.files.FileRow;
 import org.candour.application.messaging.mail.MailFailure;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.records.retention.RetentionView;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
@@ -87,15 +93,34 @@ class PublicReferralTest {
     installation.close();
   }
 
-  private static String html(Response response) {
+  static String html(Response response) {
     return (String)
         PublicFrame.render(response, "Northshire", PublicFrame.GENERAL_PRIVACY, TEMPLATES::render)
             .getEntity();
   }
 
+  /** {@code RouteInvariantTest} follows this command from here. */
+  @Test
+  void is_the_same_command_from_the_page_and_from_the_api() throws Exception {
+    String json =
+        """
+        {"type": "appraisal",
+         "referrer": {"name": "Jo Penn", "organisation": "Larch House", "email": "%s", "telephone": "01632 960 555"},
+         "facts": {"child-name": "Nia Alder", "born": "2019-06-10"},
+         "answers": {"what-happened": "A fall."},
+         "relatives": [{"details": {"name": "Oli Alder"}, "alsoSubject": true}]}
+        """
+            .formatted(desk.address);
+    ReferralForm page = desk.flow(desk.answers("A fall.")).form();
+
+    assertThat(
+            CaseCommandParser.referral(
+                JsonRequest.of((ObjectNode) new ObjectMapper().readTree(json)), page.framework()))
+        .isEqualTo(page.command());
+  }
+
   private String sendPage(FormData data, IncomingFile... files) {
-    return html(
-        desk.flow(data).send(ReferralFileStore.Uploads.of(List.of(files)), Optional::empty, true));
+    return html(desk.flow(data).send(ReferralFileStore.Uploads.of(List.of(files))));
   }
 
   private static String refusal(Outcome<?> outcome) {
@@ -141,6 +166,19 @@ class PublicReferralTest {
   }
 
   @Test
+  void is_accepted_after_a_warning_which_the_case_keeps() {
+    desk.changePolicy(
+        "      asks:", "      warnings: [{ advice: Ask who leads., rule: NS-G-01 }]\n      asks:");
+    String referral = done(desk.send(desk.answers("A fall.").with("policy", "2"))).reference();
+    assertThat(desk.view("mo", referral).warnings()).containsExactly("Ask who leads.");
+
+    CaseView view = desk.accept(referral);
+
+    assertThat(view.referralWarnings(view.assessment().reviews().get(0)))
+        .containsExactly("Ask who leads.");
+  }
+
+  @Test
   void loses_no_answer_to_a_policy_change_on_the_same_day() {
     String referral = desk.sent("A fall.");
     desk.changePolicy("what-happened", "concerns");
@@ -150,6 +188,7 @@ class PublicReferralTest {
     CaseView view = desk.accept(referral);
     assertThat(view.assessment().reviews()).hasSize(1);
     assertThat(notes(view)).contains("What happened?: A fall.");
+    assertThat(view.referrals().all()).hasSize(1);
   }
 
   @Test
@@ -165,8 +204,9 @@ class PublicReferralTest {
     CaseView view = desk.caseOf(desk.execute("mo", new AddReferral(referral, first.reference())));
 
     assertThat(view.assessment().reviews()).hasSize(1);
-    assertThat(notes(view)).contains("Jo Penn", "also a subject");
-    assertThat(notes(view).replaceAll("[^z]", "")).hasSize(FieldKind.LONGEST_NARRATIVE);
+    String added = SentReferral.of(view.referrals().all().get(1)).parts().toString();
+    assertThat(added).contains("Jo Penn", "also a subject");
+    assertThat(added.replaceAll("[^z]", "")).hasSize(FieldKind.LONGEST_NARRATIVE);
     assertThat(files(view))
         .extracting(FileView::by)
         .containsExactly("the referrer", "the referrer");
@@ -182,7 +222,7 @@ class PublicReferralTest {
     String earlier = desk.sent("A fall.");
     desk.changePolicy("      facts: [", "      by: police\n      facts: [");
 
-    assertThat(html(desk.flow(FormData.empty()).show()))
+    assertThat(html(desk.flow(FormData.empty()).journey().show("you", false)))
         .contains("call 999", "Northshire Police")
         .doesNotContain("Northshire Council", "Another organisation");
     assertThat(refusal(desk.send(desk.answers("A scald."))))
@@ -217,15 +257,15 @@ class PublicReferralTest {
     assertThat(refusal(desk.send(answers.with(Referrer.EMAIL, "jo at larch"))))
         .contains("correct format");
     Response limited =
-        desk.flow(answers).send(Optional::empty, () -> Optional.of(Duration.ofSeconds(150)), true);
+        desk.flow(answers, Optional.of(Duration.ofSeconds(150))).send(Optional::empty);
     assertThat(limited.getStatus()).isEqualTo(429);
     assertThat(html(limited)).contains("try again in 3 minutes", CONTACT, "A fall.");
 
-    PublicReferralFlow opened = desk.flow(answers);
+    ReferralDesk.Whole opened = desk.flow(answers);
     desk.turn(false);
-    assertThat(html(opened.send(Optional::empty, Optional::empty, true)))
-        .contains("not taking referrals", "A fall.");
-    assertThat(html(PublicReferralFlow.closed(answers))).contains("has not been sent", "A fall.");
+    assertThat(html(opened.send(Optional::empty))).contains("not taking referrals", "A fall.");
+    assertThat(html(PublicReferralPages.closed(answers, "")))
+        .contains("has not been sent", "A fall.");
     assertThat(List.of(desk.id, "nowhere", "Not an id"))
         .allMatch(id -> desk.form.form(id).isEmpty());
     assertThat(desk.count(Filter.WAITING)).isZero();
@@ -299,8 +339,9 @@ class PublicReferralTest {
     assertThat(sendPage(desk.answers("A scald.")))
         .contains("cannot take your referral", CONTACT, "A scald.");
     desk.waitDays(1);
-    assertThat(desk.mail()).as("five receipts, and one email to the business unit").hasSize(6);
-    assertThat(html(desk.flow(FormData.empty()).pages().start())).contains(CONTACT);
+    assertThat(desk.mail()).as("five receipts, one task and two warnings of the limit").hasSize(8);
+    assertThat(html(desk.flow(FormData.empty()).channel().pages().start("", false, "")))
+        .contains(CONTACT);
     assertThat(inboxPage("mo")).contains("is refusing new referrals");
 
     done(
@@ -471,7 +512,7 @@ class PublicReferralTest {
                     "view",
                     new ReceivedReferralPage(view, List.of(), true))))
         .contains("Declined by Mo", "Another area.", "A fall.", "Notes.txt")
-        .doesNotContain("<form");
+        .doesNotContain("Legal hold", "Decline it");
     assertThat(desk.casework.referralInbox().view(desk.user("dee"), referral)).isEmpty();
     assertThat(desk.mail().toString()).contains("declined").doesNotContain("Another area");
   }
@@ -488,6 +529,9 @@ class PublicReferralTest {
     assertThat(desk.count(Filter.DUE)).isZero();
     desk.waitDays(1);
     assertThat(desk.count(Filter.DUE)).isOne();
+    assertThat(desk.casework.retention().list(desk.user("mo")).orElseThrow().past())
+        .extracting(RetentionView.Row::counted)
+        .containsExactly("6 months after it was declined on 1 June 2026");
 
     done(desk.execute("mo", new HoldReferral(referral, true, "An inquest.")));
     assertThat(desk.count(Filter.DUE)).isZero();

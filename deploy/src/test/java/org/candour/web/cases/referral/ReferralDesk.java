@@ -3,6 +3,7 @@ package org.candour.web.cases.referral;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.publication.PublishingCase.done;
 
+import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,9 +26,10 @@ import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
-import org.candour.application.cases.referral.OpenReferralForm;
+import org.candour.application.cases.referral.DraftOwner;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralReceipt;
 import org.candour.application.common.command.CommandOptions;
@@ -36,19 +38,25 @@ import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
+import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.reports.LetterheadRepository;
 import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.admin.TenantProvisioner;
+import org.candour.application.reviews.publication.PublicationService;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
@@ -70,8 +78,10 @@ final class ReferralDesk {
   final String address = "jo@" + id + ".example";
   final Casework casework;
   final PublicReferralService form;
+  final ReferralDraftService drafts;
   final AttachmentService attachments;
   final MailOutbox outbox;
+  final PublicationService publications;
   final FileMaintenanceService maintenance;
   private final Store store;
   private Instant now = START;
@@ -84,7 +94,9 @@ final class ReferralDesk {
         FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
     casework = new Casework(store, cache, clock, storage);
     form = new PublicReferralService(store, cache, clock, storage);
+    drafts = new ReferralDraftService(casework.cases(), form, storage);
     attachments = new AttachmentService(store, cache, clock, storage);
+    publications = new PublicationService(store, cache, clock, storage);
     outbox = new MailOutbox(store, cache, clock);
     maintenance = new FileMaintenanceService(store, storage, clock);
     ByteString text = ByteString.utf8(policy());
@@ -113,12 +125,12 @@ final class ReferralDesk {
     turn(true);
   }
 
-  private static InitialAppointment holder(String name, String post) {
+  static InitialAppointment holder(String name, String post) {
     return InitialAppointment.ofPost(
         new PersonId(name), Sentence.capitalise(name), "council", post);
   }
 
-  private void onPeople(PeopleCommand command) {
+  void onPeople(PeopleCommand command) {
     done(casework.people().execute(user("mo"), command, CommandOptions.now()));
   }
 
@@ -177,13 +189,47 @@ final class ReferralDesk {
         .with("relative-1-subject", "yes");
   }
 
-  PublicReferralFlow flow(FormData data) {
-    OpenReferralForm open = form.form(id).orElseThrow();
-    return new PublicReferralFlow(
+  /** A whole referral, sent in one request. */
+  record Whole(PublicReferralChannel channel, ReferralJourney journey, FormData data) {
+    ReferralForm form() {
+      return journey.blank().with(data);
+    }
+
+    Response check() {
+      return journey.checkWhole(data);
+    }
+
+    Response send(ReferralFileStore.Uploads files) {
+      return channel.sendWhole(journey, data, files);
+    }
+  }
+
+  Whole flow(FormData data) {
+    return flow(data, Optional.empty());
+  }
+
+  Whole flow(FormData data, Optional<Duration> wait) {
+    PublicReferralChannel channel = channel(Secret.generate(), true, wait);
+    return new Whole(channel, journey(channel, "a"), data);
+  }
+
+  PublicReferralChannel channel(Secret browser, boolean hasCookie, Optional<Duration> wait) {
+    return new PublicReferralChannel(
         form,
-        new PublicReferralPages(id, open),
+        new PublicReferralPages(id, form.form(id).orElseThrow(), true),
+        new DraftOwner.Visitor(partnership, browser),
+        hasCookie,
+        limit -> wait);
+  }
+
+  ReferralJourney journey(PublicReferralChannel channel, String tab) {
+    Framework framework = channel.pages().open().framework();
+    return new ReferralJourney(
+        drafts,
+        channel,
         ReferralForm.forPublic(
-            open.framework().pathway("appraisal").orElseThrow(), open.framework(), data),
+            framework.pathway("appraisal").orElseThrow(), framework, FormData.empty()),
+        tab.repeat(26),
         now);
   }
 
@@ -237,7 +283,24 @@ final class ReferralDesk {
   }
 
   long count(ReferralInbox.Filter filter) {
-    return casework.referralInbox().count(user("mo"), filter);
+    return casework.referralInbox().list(user("mo"), filter, 1).orElseThrow().items().total();
+  }
+
+  Optional<String> storedAddress(String referral) {
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(PublicReferralRepository.class).email(partnership, referral));
+  }
+
+  ReferralAccess.Tasks tasks(String person) {
+    return store.inTransactionWithRetry(
+        tx ->
+            new ReferralAccess(
+                    partnership,
+                    tx,
+                    new PartnershipData(
+                        partnership, tx, new ReferenceDataCache(InstallationFixture.TEXTS), now),
+                    now)
+                .tasksOf(new PersonId(person)));
   }
 
   /** Returns the files that nothing refers to. */

@@ -22,28 +22,25 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
-import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.Provenance;
-import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.text.FrameworkNames;
@@ -152,19 +149,21 @@ final class WorksheetBuilder {
                                     })))
                 .toList(),
             "The policy sets no criteria."));
+    for (CaseReferral referral :
+        new CaseReferrals(Journal.of(papers), view.frameworks().versions()).all()) {
+      sections.add(
+          Section.of(
+              referral.title() + ", " + LondonTime.format(referral.received().day()),
+              referral.quotable(review.type()).stream()
+                  .map(
+                      answer ->
+                          new Section.Line(
+                              answer.field().label(), answer.field().fullText(answer.value())))
+                  .toList(),
+              "No further details."));
+    }
     for (KnownEntry entry : Journal.of(papers).known()) {
-      if (entry.isActive() && entry.event() instanceof ReviewEvent.ReviewOpened opened) {
-        sections.add(
-            Section.of(
-                "Referral from "
-                    + (opened.agency().isEmpty()
-                        ? Sentence.uncapitalise(Referrer.UNLISTED)
-                        : agency(opened.agency()))
-                    + ", "
-                    + LondonTime.format(entry.happened().day()),
-                answers(review.type().referral().questions(), opened),
-                "No further details."));
-      } else if (entry.isActive() && entry.event() instanceof ProgressEvent.StepDone done) {
+      if (entry.isActive() && entry.event() instanceof ProgressEvent.StepDone done) {
         review
             .type()
             .step(done.step())
@@ -197,24 +196,12 @@ final class WorksheetBuilder {
     return FrameworkNames.agency(view.framework(), id);
   }
 
-  private static List<Section.Line> answers(List<PathwayQuestion> questions, JournalEvent event) {
-    return lines(questions.stream().map(PathwayQuestion::field), event.answers());
-  }
-
   private static List<Section.Line> lines(Stream<Field> fields, Map<String, Value> values) {
     return fields
         .flatMap(
             field ->
                 Stream.ofNullable(values.get(field.id()))
-                    .map(
-                        value ->
-                            new Section.Line(
-                                field.label(),
-                                value.open() instanceof Value.Rows rows
-                                    ? rows.rows().stream()
-                                        .map(field::displayText)
-                                        .collect(Collectors.joining("\n"))
-                                    : field.displayText(value))))
+                    .map(value -> new Section.Line(field.label(), field.fullText(value))))
         .toList();
   }
 

@@ -10,6 +10,6 @@ public final class FamilyPermissions {
   public static boolean canChange(CaseView view) {
     return view.caller().canManageCases()
         && view.erased().isEmpty()
-        && view.assessment().mistake().isEmpty();
+        && view.assessment().closure().isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -35,6 +36,9 @@ public record SubjectAnswers(CaseView view, List<JournalEntry> journal, String m
     }
     if (event instanceof FamilyEvent change) {
       return change.member().equals(member);
+    }
+    if (event instanceof FurtherReferralEvent.AboutPerson person) {
+      return view.referrals().whoIs(person, view.family()).equals(member);
     }
     if (event instanceof ContactEvent contact) {
       return contact.about().equals(Optional.of(member));

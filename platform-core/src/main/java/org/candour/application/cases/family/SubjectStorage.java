@@ -7,8 +7,8 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.referrals.ReferredPerson;
 
 /**
  * Tells forms where a subject's answers are stored: the first subject's are the facts of the case,
@@ -26,7 +26,7 @@ public record SubjectStorage(CaseView view) {
    * Returns the id that a referral gives to the nth person on its list; 0 is the person referred.
    */
   public static String referredId(int position) {
-    return position == 0 ? Family.SUBJECT : Family.relativeId(position);
+    return ReferredPerson.idAt(position);
   }
 
   /** Whether a person's name and date of birth are changed in the case details. */

@@ -39,9 +39,6 @@ public class FileMaintenanceService {
   private static final String LEASE = "files";
   private static final int BATCH_SIZE = 50;
 
-  /** An upload takes hours at most, so one older than this was abandoned. */
-  private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
-
   private final VisitSchedule schedule = new VisitSchedule();
   private final Store store;
   private final FileStorageConfig storage;
@@ -104,7 +101,8 @@ public class FileMaintenanceService {
         .inTransactionWithRetry(
             tx ->
                 tx.repository(FileRepository.class)
-                    .removable(partnership, Clocks.now(clock).minus(ABANDONED_AFTER), BATCH_SIZE))
+                    .removable(
+                        partnership, Clocks.now(clock).minus(FileRow.ABANDONED_AFTER), BATCH_SIZE))
         .forEach(removal::remove);
     if (storage.scanner().isPresent()) {
       List<FileRow> waiting =

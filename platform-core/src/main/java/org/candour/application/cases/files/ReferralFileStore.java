@@ -5,26 +5,37 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
+import org.candour.application.common.store.files.FileStoreUnavailableException;
 import org.candour.application.common.store.referral.ReferralFile;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.pathway.Paper;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.ReviewStatus;
 
 /**
- * Stores the files of a public referral, which belong to no case yet, with the checks of any other
- * upload.
+ * Stores the files of a referral, which belong to no case yet, with the checks of any other upload.
  */
 public record ReferralFileStore(PartnershipId partnership, Store store, FileStorageConfig storage) {
   public static final int MAX_FILES = 5;
-  private static final long MAX_BYTES = 10L * 1024 * 1024;
+  public static final int MAX_BYTES = 10 * 1024 * 1024;
   private static final Logger LOG = Logger.getLogger(ReferralFileStore.class.getName());
 
   /** The files of a request, each of which is read before the next is asked for. */
@@ -51,21 +62,59 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
   public List<ReferralFile> receive(Uploads uploads, Instant now) {
     List<ReferralFile> received = new ArrayList<>();
     try {
-      for (Optional<IncomingFile> next = uploads.next(); next.isPresent(); next = uploads.next()) {
-        if (received.size() == MAX_FILES) {
-          throw abandon(received, Reason.input("file", "Select up to " + MAX_FILES + " files."));
-        }
-        received.add(receive(next.get(), now));
-      }
+      receiveEach(uploads, now, received::add);
       return received;
-    } catch (RejectedFileException rejected) {
-      throw abandon(received, rejected.reason());
+    } catch (RollbackException refused) {
+      remove(received);
+      throw refused;
+    }
+  }
+
+  /**
+   * Stores each acceptable file and hands it over. Call it outside a transaction.
+   *
+   * @param keeper may refuse a file by rolling back
+   * @throws RollbackException at the end, with a reason for each file that was not kept
+   */
+  public void receiveEach(Uploads uploads, Instant now, Consumer<ReferralFile> keeper) {
+    List<Reason> reasons = new ArrayList<>();
+    try {
+      int count = 0;
+      for (Optional<IncomingFile> next = uploads.next(); next.isPresent(); next = uploads.next()) {
+        if (++count > MAX_FILES) {
+          reasons.add(Reason.input("file", "Select up to " + MAX_FILES + " files."));
+          break;
+        }
+        try {
+          reasons.addAll(handOver(receive(next.get(), now), keeper));
+        } catch (RejectedFileException rejected) {
+          reasons.add(rejected.reason());
+        }
+      }
     } catch (IOException e) {
-      LOG.log(Level.INFO, "Cannot store the files of a public referral", e);
-      throw abandon(
-          received,
+      LOG.log(
+          FileStoreUnavailableException.caused(e) ? Level.WARNING : Level.FINE,
+          "The upload of a referral's file did not finish",
+          e);
+      reasons.add(
           Reason.input("file", "Your files could not be uploaded.")
               .withRemedy("Try again, or send the referral without them."));
+    }
+    if (!reasons.isEmpty()) {
+      throw RollbackException.refused(reasons);
+    }
+  }
+
+  private List<Reason> handOver(ReferralFile file, Consumer<ReferralFile> keeper) {
+    try {
+      keeper.accept(file);
+      return List.of();
+    } catch (RollbackException rollback) {
+      remove(List.of(file));
+      if (rollback.outcome() instanceof Outcome.Refused<?> refused) {
+        return refused.reasons();
+      }
+      throw rollback;
     }
   }
 
@@ -81,9 +130,44 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
         file.hash());
   }
 
-  private RollbackException abandon(List<ReferralFile> received, Reason reason) {
-    remove(received);
-    return RollbackException.refused(reason);
+  /**
+   * Attaches files to the referral of the case that the caller has just made, even if they cannot
+   * open it.
+   */
+  public static void attach(CommandContext context, String reference, List<ReferralFile> files) {
+    var handler =
+        new CaseCommandHandler(
+            new CommandContext(
+                context.request(), context.options().forFollowUp(), context.fileTexts()));
+    for (ReferralFile file : files) {
+      CaseRow row = context.data().caseOf(reference).orElseThrow();
+      LoadedCase loaded = context.data().cases().load(row.id(), context.now());
+      Optional<String> review =
+          loaded.assessment().reviews().stream().map(ReviewStatus::review).findFirst();
+      var attached =
+          new FileEvent.FileAttached(
+              review,
+              review.map(any -> Paper.REFERRAL),
+              Optional.empty(),
+              file.stored(),
+              Map.of(
+                  AttachedFile.NAME,
+                  new Value.Text(file.name()),
+                  AttachedFile.HASH,
+                  new Value.Text(file.hash())),
+              Optional.empty());
+      handler.append(row, loaded.journal(), List.of(attached));
+      if (!context
+          .tx()
+          .repository(FileRepository.class)
+          .attach(
+              context.partnership(),
+              file.stored().id(),
+              row.id(),
+              loaded.journal().entries().size() + 1L)) {
+        throw new IllegalStateException("Uploaded file not found");
+      }
+    }
   }
 
   public void remove(List<ReferralFile> files) {

@@ -7,11 +7,13 @@ import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
 import org.candour.application.people.PartnershipJournal;
@@ -19,7 +21,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicReferralEvent.Handling;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.Engine;
 import org.candour.engine.validation.Proposal;
 
 /**
@@ -55,9 +59,9 @@ final class PublicReferralHandler {
             .view(command.referral())
             .orElseThrow(() -> RollbackException.notFound("referral"));
     if (command instanceof PublicReferralCommand.HoldReferral hold) {
-      hold(declined(view), hold);
+      hold(unaccepted(view.item().row()), hold);
     } else if (command instanceof PublicReferralCommand.EraseReferral erase) {
-      erase(declined(view), erase);
+      erase(unaccepted(view.item().row()), erase);
     } else if (command instanceof PublicReferralCommand.DeclineReferral decline) {
       decline(List.of(decline.referral()), decline.reason());
     } else {
@@ -72,21 +76,37 @@ final class PublicReferralHandler {
     }
     var reader = new PublicReferralReader(context.request());
     List<JournalEvent> events = new ArrayList<>();
-    for (String reference : references) {
-      requireWaiting(
-          referrals
-              .find(context.partnership(), reference)
-              .map(reader::item)
-              .orElseThrow(() -> RollbackException.notFound("referral")));
+    List<PublicReferralRow> rows = reader.open(references);
+    if (rows.size() < references.size()) {
+      throw RollbackException.notFound("referral");
+    }
+    for (PublicReferralRow row : rows) {
+      requireWaiting(reader.item(row));
       // The reason may name people, so it is kept and erased with the referral.
       events.add(
-          new PublicReferralEvent.PublicReferralHandled(reference, Handling.DECLINED, Map.of()));
+          new PublicReferralEvent.PublicReferralHandled(
+              row.reference(), Handling.DECLINED, Map.of()));
     }
     requireReason(reason);
+    references.forEach(this::requireNotRedactedByCaller);
     append(events);
     for (String reference : references) {
       referrals.decline(context.partnership(), reference, decided(Optional.empty()), reason);
       emailOutcome(reference);
+    }
+  }
+
+  /** One person cannot both decline a referral and erase from it, in either order. */
+  private void requireNotRedactedByCaller(String reference) {
+    if (journal
+        .entries()
+        .active(PublicReferralEvent.PublicReferralRedacted.class)
+        .anyMatch(
+            event -> event.reference().equals(reference) && event.by().equals(context.person()))) {
+      throw refusal(
+          "You erased a person from referral "
+              + reference
+              + ". Accept it, or ask a colleague to decline it.");
     }
   }
 
@@ -100,10 +120,15 @@ final class PublicReferralHandler {
     String reference = command.referral();
     append(new PublicReferralEvent.PublicReferralHandled(reference, Handling.ACCEPTED, Map.of()));
     var transfer = new ReferralTransfer(context, view.item(), view.sent().orElseThrow());
-    String caseId =
-        command instanceof PublicReferralCommand.AddReferral add
-            ? transfer.toExistingCase(add.caseReference())
-            : transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
+    String caseId;
+    if (command instanceof PublicReferralCommand.AddReferral add) {
+      caseId = transfer.toExistingCase(add);
+    } else if (command instanceof PublicReferralCommand.AcceptAsLedElsewhere elsewhere) {
+      caseId = transfer.toCaseLedElsewhere(cases, elsewhere);
+    } else {
+      caseId = transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
+    }
+    new ProtectionTransfer(context, view.item().row()).to(caseId);
     referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));
     emailOutcome(reference);
   }
@@ -124,29 +149,71 @@ final class PublicReferralHandler {
     }
   }
 
-  private static PublicReferralRow declined(PublicReferralView view) {
-    return switch (view.item().row().state()) {
-      case DECLINED -> view.item().row();
-      case WAITING -> throw refusal("Accept or decline this referral first.");
-      case ACCEPTED -> throw refusal("This referral is part of a case. Do this under Manage case.");
-      case ERASED -> throw refusal("This referral has already been erased.");
-    };
+  private UnacceptedReferral unaccepted(PublicReferralRow row) {
+    return UnacceptedReferral.of(context.request(), row)
+        .orElseThrow(
+            () ->
+                refusal(
+                    row.state() == PublicReferralRow.State.ACCEPTED
+                        ? "This referral is part of a case. Do this under Manage case."
+                        : "This referral has already been erased."));
   }
 
-  private void hold(PublicReferralRow row, PublicReferralCommand.HoldReferral hold) {
-    if (row.held() == hold.held()) {
-      throw refusal(
-          row.held()
-              ? "This referral is already under a legal hold."
-              : "This referral is not under a legal hold.");
+  /**
+   * Unlike in a case, the last member of the business unit may stand aside, and a scrutineer is
+   * then told.
+   */
+  void recordConflict(PublicReferralCommand.RecordReferralConflict command) {
+    var reader = new PublicReferralReader(context.request());
+    PublicReferralRow row =
+        reader.open(List.of(command.referral())).stream()
+            .findFirst()
+            .map(this::unaccepted)
+            .orElseThrow(() -> RollbackException.notFound("referral"))
+            .row();
+    context.requireKnownPerson(command.person());
+    append(
+        new PublicReferralEvent.ReferralConflictRecorded(
+            row.reference(), command.person(), command.conflicted()));
+    if (reader.access().ownConflicts(row).contains(command.person()) == command.conflicted()) {
+      throw RollbackException.refused(
+          Reason.integrity(
+              "person",
+              command.conflicted()
+                  ? "This conflict of interest has already been declared."
+                  : "No conflict of interest is recorded for that person on this referral."));
     }
+    context
+        .tx()
+        .repository(ReferralAccessRepository.class)
+        .setConflict(
+            context.partnership(), row.reference(), command.person(), command.conflicted());
+    new PublicReferralNotifier(MailEnqueuer.of(context.request())).accessChanged();
+  }
+
+  private void hold(UnacceptedReferral referral, PublicReferralCommand.HoldReferral hold) {
+    PublicReferralRow row = referral.row();
+    Map<String, Value> reason = Map.of(RetentionEvent.REASON, new Value.Text(hold.reason()));
+    JournalEvent inCase =
+        hold.held()
+            ? new RetentionEvent.HoldPlaced(Optional.empty(), Optional.empty(), reason)
+            : new RetentionEvent.HoldLifted(Optional.empty(), Optional.empty(), reason);
+    CommandContext.requireAccepted(
+        Engine.validate(
+            referral.caseFile(),
+            context.proposal(List.of(inCase)).notBefore(referral.caseFile().journal())));
     appendWithReason(row, hold.held() ? Handling.HOLD_PLACED : Handling.HOLD_LIFTED, hold.reason());
     referrals.hold(context.partnership(), row.reference(), hold.held());
   }
 
-  private void erase(PublicReferralRow row, PublicReferralCommand.EraseReferral erase) {
-    if (row.held()) {
-      throw refusal("This referral is under a legal hold. Lift the hold before you erase it.");
+  private void erase(UnacceptedReferral referral, PublicReferralCommand.EraseReferral erase) {
+    PublicReferralRow row = referral.row();
+    if (row.state() == PublicReferralRow.State.WAITING) {
+      throw refusal("Accept or decline this referral first.");
+    }
+    Optional<Reason> against = referral.erasureRefusal(context.request());
+    if (against.isPresent()) {
+      throw RollbackException.refused(against.get());
     }
     appendWithReason(row, Handling.ERASED, erase.reason());
     referrals.erase(context.partnership(), row.reference());

@@ -1,7 +1,5 @@
 package org.candour.application.cases.referral;
 
-import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.referral.ReferralCodec;
+import org.candour.application.common.referral.ReferralRetention;
+import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
@@ -24,18 +26,19 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 
-/** Reads public referrals for a caller who may see the inbox. */
-public record PublicReferralReader(RequestContext request) {
+/** Reads the public referrals that the caller can open. Any other seems not to exist. */
+public record PublicReferralReader(RequestContext request, ReferralAccess access) {
+  public PublicReferralReader(RequestContext request) {
+    this(request, ReferralAccess.of(request));
+  }
+
   private PublicReferralRepository referrals() {
     return request.tx().repository(PublicReferralRepository.class);
   }
 
   public List<PublicReferralRow> inStates(State... states) {
-    return Arrays.stream(states)
-        .flatMap(state -> referrals().inState(request.partnership(), state).stream())
-        .toList();
+    return access.readableBy(request.person(), states);
   }
 
   /** Lists waiting referrals oldest first, and others newest first. */
@@ -45,8 +48,10 @@ public record PublicReferralReader(RequestContext request) {
           case WAITING -> inStates(State.WAITING).stream();
           case ACCEPTED -> inStates(State.ACCEPTED).stream();
           case DECLINED -> inStates(State.DECLINED, State.ERASED).stream();
-          case DUE -> inStates(State.DECLINED).stream().filter(this::isDue);
-          case HELD -> inStates(State.DECLINED).stream().filter(PublicReferralRow::held);
+          case DUE ->
+              inStates(State.DECLINED).stream().filter(new ReferralRetention(request)::isDue);
+          case HELD ->
+              inStates(State.WAITING, State.DECLINED).stream().filter(PublicReferralRow::held);
         };
     Comparator<PublicReferralRow> oldestFirst = Comparator.comparing(PublicReferralRow::received);
     List<ReferralInbox.Item> items =
@@ -57,23 +62,11 @@ public record PublicReferralReader(RequestContext request) {
         request.caller(),
         OpenReferralForm.isOn(request.partnership(), request.data()),
         filter,
-        ListRows.Page.of(items, page, PageOfCases.SIZE));
-  }
-
-  private boolean isDue(PublicReferralRow row) {
-    return !row.held()
-        && keptUntil(row).filter(LondonTime.dayOf(request.now())::isAfter).isPresent();
-  }
-
-  /** A declined referral is kept for as long as a case without a review. */
-  private Optional<LocalDate> keptUntil(PublicReferralRow row) {
-    return request
-        .caller()
-        .framework()
-        .retention()
-        .withoutReview()
-        .filter(period -> row.state() == State.DECLINED)
-        .map(period -> period.from(LondonTime.dayOf(row.decided().orElseThrow().at())));
+        ListRows.Page.of(items, page, PageOfCases.SIZE),
+        filter == ReferralInbox.Filter.WAITING
+            && new ReferralIntake(
+                    request.partnership(), request.tx(), request.data(), request.now())
+                .isFull());
   }
 
   ReferralInbox.Item item(PublicReferralRow row) {
@@ -84,7 +77,7 @@ public record PublicReferralReader(RequestContext request) {
             .map(ReviewType::name)
             .orElseGet(() -> Sentence.ofId(row.type())),
         row.decided().map(decided -> nameOf(decided.by())),
-        keptUntil(row));
+        new ReferralRetention(request).status(row).until());
   }
 
   private String nameOf(PersonId person) {
@@ -99,8 +92,8 @@ public record PublicReferralReader(RequestContext request) {
    */
   Map<String, String> senders(List<ReferralInbox.Item> items) {
     Map<String, String> senders = new HashMap<>();
-    for (ReferralInbox.Item item : items) {
-      PublicReferralRow row = item.row();
+    for (PublicReferralRow row :
+        open(items.stream().map(item -> item.row().reference()).toList())) {
       referrals()
           .content(request.partnership(), row.reference())
           .map(
@@ -118,18 +111,39 @@ public record PublicReferralReader(RequestContext request) {
 
   /** Reads one referral. The caller logs the access. */
   public Optional<PublicReferralView> view(String reference) {
-    return referrals().find(request.partnership(), reference).map(this::view);
+    return open(List.of(reference)).stream().findFirst().map(this::view);
+  }
+
+  List<PublicReferralRow> open(List<String> references) {
+    return access.open(references, request.person());
+  }
+
+  /** Returns what is left for someone who has just closed a referral to themselves. */
+  PublicReferralView closed(String reference) {
+    return new PublicReferralView(
+        request.caller(),
+        item(referrals().find(request.partnership(), reference).orElseThrow()),
+        Optional.empty(),
+        "",
+        Optional.empty(),
+        false,
+        List.of(),
+        false,
+        Optional.empty());
   }
 
   private PublicReferralView view(PublicReferralRow row) {
-    Optional<PublicReferralRepository.Content> content =
-        request.caller().canManageCases() || row.state() == State.DECLINED
-            ? referrals().content(request.partnership(), row.reference())
+    boolean stranded = access.isStranded(row);
+    Optional<UnacceptedReferral> referral =
+        access.readsAnswers(row, request.person())
+            ? UnacceptedReferral.of(request, row)
             : Optional.empty();
+    Optional<PublicReferralRepository.Content> content = referral.map(UnacceptedReferral::content);
+    Optional<SentReferral> sent = content.map(stored -> sent(row, stored));
     return new PublicReferralView(
         request.caller(),
         item(row),
-        content.map(stored -> sent(row, stored)),
+        sent,
         content.map(PublicReferralRepository.Content::reason).orElse(""),
         row.decided()
             .flatMap(PublicReferralRow.Decided::caseId)
@@ -137,7 +151,15 @@ public record PublicReferralReader(RequestContext request) {
             .flatMap(id -> request.tx().cases().byId(request.partnership(), id))
             .map(CaseRow::reference),
         content.isPresent()
-            && new PublicReferralNotifier(MailEnqueuer.of(request)).isUnreached(row.reference()));
+            && new PublicReferralNotifier(MailEnqueuer.of(request)).isUnreached(row.reference()),
+        referral
+            .map(
+                found ->
+                    ReferralMember.all(
+                        request, sent.orElseThrow(), found.people(), access.ownConflicts(row)))
+            .orElse(List.of()),
+        stranded,
+        referral.flatMap(found -> found.erasureRefusal(request)));
   }
 
   private SentReferral sent(PublicReferralRow row, PublicReferralRepository.Content content) {

@@ -99,17 +99,19 @@ public class PublicReferralService {
 
   private <T> T withIntake(String name, Function<ReferralIntake, T> work) {
     PartnershipId partnership = id(name);
-    return store.inTransactionWithRetry(
-        tx -> {
-          Instant now = Clocks.now(clock);
-          PartnershipData data =
-              tx.partnerships()
-                  .find(partnership)
-                  .map(found -> new PartnershipData(partnership, tx, cache, now))
-                  .filter(known -> OpenReferralForm.isOn(partnership, known))
-                  .orElseThrow(PublicReferralService::notOpen);
-          return work.apply(new ReferralIntake(partnership, tx, data, now));
-        });
+    return store.inTransactionWithRetry(tx -> work.apply(intake(partnership, tx)));
+  }
+
+  /** Rolls back unless the form is on. */
+  ReferralIntake intake(PartnershipId partnership, Store.Tx tx) {
+    Instant now = Clocks.now(clock);
+    PartnershipData data =
+        tx.partnerships()
+            .find(partnership)
+            .map(found -> new PartnershipData(partnership, tx, cache, now))
+            .filter(known -> OpenReferralForm.isOn(partnership, known))
+            .orElseThrow(PublicReferralService::notOpen);
+    return new ReferralIntake(partnership, tx, data, now);
   }
 
   private static PartnershipId id(String name) {
@@ -126,7 +128,7 @@ public class PublicReferralService {
             .withRemedy("Contact the partnership to make your referral another way."));
   }
 
-  private static <T> Outcome<T> attempt(Supplier<T> work) {
+  static <T> Outcome<T> attempt(Supplier<T> work) {
     try {
       return new Outcome.Done<>(work.get());
     } catch (RollbackException refused) {

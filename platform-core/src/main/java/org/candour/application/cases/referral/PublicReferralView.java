@@ -5,14 +5,18 @@ import java.util.Optional;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.domain.pathway.ReferralWarning;
+import org.candour.domain.rule.Reason;
 
 /**
  * One public referral, as the business unit or the scrutineer sees it.
  *
  * @param sent empty once a case has it or it is erased, and for a scrutineer unless it was declined
+ *     or is stranded
  * @param reason why it was declined
  * @param caseReference the case that has it, if the caller can open that
  * @param unreached whether emails are not reaching the referrer
+ * @param stranded whether it waits, and is closed to the whole business unit
  */
 public record PublicReferralView(
     Caller caller,
@@ -20,14 +24,46 @@ public record PublicReferralView(
     Optional<SentReferral> sent,
     String reason,
     Optional<String> caseReference,
-    boolean unreached) {
+    boolean unreached,
+    List<ReferralMember> members,
+    boolean stranded,
+    Optional<Reason> erasureRefusal) {
+  /** Returns the members whom it seems to name, and for whom no conflict is recorded. */
+  public List<ReferralMember> named() {
+    return members.stream().filter(member -> member.named() && !member.conflicted()).toList();
+  }
+
+  public List<ReferralMember> conflicts() {
+    return members.stream().filter(ReferralMember::conflicted).toList();
+  }
+
+  /** Returns those for whom the caller can record a conflict of interest. */
+  public List<ReferralMember> declarable() {
+    return members.stream()
+        .filter(member -> !member.conflicted())
+        .filter(
+            member -> caller.canActForOthers() || member.person().equals(caller.user().person()))
+        .toList();
+  }
+
   public boolean canDecide() {
     return caller.canManageCases() && item.row().state() == PublicReferralRow.State.WAITING;
   }
 
-  /** Whether the caller can erase it, or place or lift a legal hold. */
+  /** Whether it is the caller's to erase, unless there is an {@link #erasureRefusal}. */
   public boolean canDispose() {
     return caller.canErase() && item.row().state() == PublicReferralRow.State.DECLINED;
+  }
+
+  /** Returns the policy's warnings for the user who decides whether to accept it. */
+  public List<String> warnings() {
+    return sent.filter(referral -> canDecide()).stream()
+        .flatMap(
+            referral ->
+                referral.framework().pathway(item.row().type()).stream()
+                    .flatMap(type -> type.referral().warningsFor(referral.facts()).stream()))
+        .map(ReferralWarning::advice)
+        .toList();
   }
 
   public List<FileView> files() {

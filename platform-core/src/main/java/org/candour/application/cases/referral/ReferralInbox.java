@@ -12,11 +12,13 @@ import org.candour.application.common.store.referral.PublicReferralRow;
  * One page of a partnership's public referrals. It holds nothing that a referrer typed.
  *
  * @param on whether the public form is on
+ * @param atLimit whether no more can wait, counting those that the caller cannot open
  */
-public record ReferralInbox(Caller caller, boolean on, Filter filter, ListRows.Page<Item> items) {
+public record ReferralInbox(
+    Caller caller, boolean on, Filter filter, ListRows.Page<Item> items, boolean atLimit) {
   /** Whether this is the waiting list, and so long that the form refuses further referrals. */
   public boolean isFull() {
-    return on && filter == Filter.WAITING && items.total() >= ReferralIntake.MAX_WAITING;
+    return on && atLimit;
   }
 
   public boolean canDecline() {

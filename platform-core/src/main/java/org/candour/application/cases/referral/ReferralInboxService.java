@@ -1,6 +1,5 @@
 package org.candour.application.cases.referral;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,7 +15,6 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.referral.PublicReferralRow;
 
 /**
  * Lets the business unit deal with public referrals, and the scrutineer read those that were
@@ -25,13 +23,6 @@ import org.candour.application.common.store.referral.PublicReferralRow;
 public record ReferralInboxService(CommandRunner runner, QueryRunner queries, CaseService cases) {
   /** Erasing from the partnership's journal deletes the stored replies of this topic. */
   private static final String TOPIC = "people";
-
-  /** Returns the referrals that the caller has to decide, oldest first. */
-  public static List<PublicReferralRow> waiting(RequestContext request) {
-    return request.caller().canManageCases()
-        ? new PublicReferralReader(request).inStates(PublicReferralRow.State.WAITING)
-        : List.of();
-  }
 
   public Optional<ReferralInbox> list(TenantUser user, ReferralInbox.Filter filter, int page) {
     return queries.find(
@@ -56,10 +47,6 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
                   .map(reader -> reader.senders(page.items().rows()));
             })
         .orElse(Map.of());
-  }
-
-  public long count(TenantUser user, ReferralInbox.Filter filter) {
-    return list(user, filter, 1).map(inbox -> inbox.items().total()).orElse(0L);
   }
 
   /** Returns a referral, and records that in the partnership's access log. */
@@ -129,8 +116,14 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
         command,
         options,
         context -> {
-          handler(context).handle(command);
-          return viewAndLog(context.request(), command.referral()).orElseThrow();
+          if (command instanceof PublicReferralCommand.RecordReferralConflict conflict) {
+            new PublicReferralHandler(context, cases).recordConflict(conflict);
+          } else {
+            handler(context).handle(command);
+          }
+          return viewAndLog(context.request(), command.referral())
+              .orElseGet(
+                  () -> new PublicReferralReader(context.request()).closed(command.referral()));
         },
         () -> view(user, command.referral()));
   }

@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.ReferrerEmailCheck;
-import org.candour.application.cases.ReviewEventMapper;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.referral.ReferralCodec;
+import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.RateLimitRepository;
@@ -24,6 +25,7 @@ import org.candour.application.common.store.reports.LetterheadRepository;
 import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
+import org.candour.application.messaging.mail.ReferralLimitNotifier;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
@@ -58,10 +60,13 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
   }
 
   boolean isFull() {
+    return waiting() >= MAX_WAITING;
+  }
+
+  private int waiting() {
     return tx.repository(PublicReferralRepository.class)
-            .inState(partnership, PublicReferralRow.State.WAITING)
-            .size()
-        >= MAX_WAITING;
+        .inState(partnership, PublicReferralRow.State.WAITING)
+        .size();
   }
 
   LetterheadRow letterhead() {
@@ -119,7 +124,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
   private Ruling dryRun(ReferralCommand.Refer referral) {
     Proposal proposal =
         new Proposal(
-            ReviewEventMapper.referralEvents(referral),
+            ReferralEvents.of(referral),
             new AtInstant(now),
             now,
             new Actor(businessUnitMember(), ""),
@@ -141,7 +146,8 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
     ByteString fingerprint = ReferralCodec.fingerprint(answers, files);
     Optional<PublicReferralRow> earlier = referrals.withFingerprint(partnership, fingerprint);
     if (earlier.isPresent()) {
-      return new ReferralReceipt(earlier.get().reference(), earlier.get().received(), true, false);
+      return ReferralReceipt.of(earlier.get().reference(), earlier.get().received(), false, files)
+          .repeated();
     }
     if (isFull()) {
       throw unavailable();
@@ -165,7 +171,9 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
         email);
     new PublicReferralNotifier(new MailEnqueuer(partnership, tx, data, now))
         .received(row.reference(), businessUnitMember());
-    return new ReferralReceipt(row.reference(), now, false, email.isPresent());
+    new ReferralLimitNotifier(new MailEnqueuer(partnership, tx, data, now))
+        .check(ReferralLimitNotifier.Limit.WAITING, waiting(), MAX_WAITING);
+    return ReferralReceipt.of(row.reference(), now, email.isPresent(), files);
   }
 
   /** Case, dots and a "+tag" are ignored, because they often lead to the same mailbox. */

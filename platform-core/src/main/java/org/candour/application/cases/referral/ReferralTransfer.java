@@ -9,14 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
-import org.candour.application.cases.ReviewEventMapper;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.files.FileRepository;
+import org.candour.application.people.organisations.ReferrerListing;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -25,7 +28,9 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
@@ -33,10 +38,12 @@ import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.PublicReferralRules;
 import org.candour.engine.cases.ReferralValidator;
+import org.candour.engine.referrals.ReferralNote;
+import org.candour.engine.referrals.ReferredPerson;
 import org.candour.engine.validation.Ruling;
 
 /** Moves the answers and files of an accepted public referral into a case. */
@@ -60,23 +67,75 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
       throw RollbackException.refused(
           notPermitted.get().withRemedy("Check the referrer’s agency, or decline the referral."));
     }
+    ReferrerListing listed = ReferrerListing.add(context, agency, sent.referral().answers());
+    RequestContext request = listed.context().request();
     var atReceipt =
-        new CommandContext(
-            context.request(), context.options().reportedAt(received), context.fileTexts());
-    ReferralCommand.Refer referral = fitted(framework, type, agency);
+        new CommandContext(request, context.options().reportedAt(received), context.fileTexts());
+    ReferralCommand.Refer referral = fitted(framework, type, listed.agency());
     requireEffective(atReceipt, referral);
     String reference = cases.create(atReceipt, referral).key();
     String note =
         framework.version() == item.row().framework()
             ? origin()
-            : origin()
-                + " The policy changed later that day, so these are the answers as sent."
-                + answers();
-    return addNoteAndFiles(context.request().open(reference).orElseThrow(), note);
+            : origin() + ReferralNote.AS_SENT + answers();
+    return new ReferralTransfer(listed.context(), item, sent)
+        .addWithFiles(request.open(reference).orElseThrow(), notes(note));
+  }
+
+  /** Opens a review that another area leads, adds the referral to it and returns the case's id. */
+  String toCaseLedElsewhere(CaseService cases, PublicReferralCommand.AcceptAsLedElsewhere command) {
+    Framework framework = context.caller().framework();
+    ReviewType type =
+        framework
+            .pathway(command.type())
+            .filter(ReviewType::isLedElsewhere)
+            .orElseThrow(
+                () ->
+                    RollbackException.refused(
+                        Reason.input("type", "Select a type of review that another area leads.")));
+    ReferralCommand.Refer original = sent.referral();
+    ReferrerListing listed = ReferrerListing.add(context, original.agency(), original.answers());
+    Map<String, Value> facts = new HashMap<>(original.facts());
+    retainValid(facts, framework.facts().values());
+    Map<String, Value> answers = sent.answersFor(type);
+    answers.putAll(command.answers());
+    String reference =
+        cases
+            .create(
+                listed.context(),
+                new ReferralCommand.Refer(
+                    type.id(), listed.agency(), facts, answers, original.family()))
+            .key();
+    List<PublicReferralCommand.PersonChoice> people =
+        sent.people().stream()
+            .map(
+                person ->
+                    new PublicReferralCommand.PersonChoice(
+                        PublicReferralCommand.PersonChoice.idAt(person.position()),
+                        PublicReferralCommand.PersonChoice.Place.EXISTING,
+                        Optional.of(person.id()),
+                        Optional.empty()))
+            .toList();
+    RequestContext.OpenedCase opened = listed.context().request().open(reference).orElseThrow();
+    var merger =
+        new FamilyMerger(
+            opened,
+            sent,
+            new PublicReferralCommand.AddReferral(
+                command.referral(), reference, people, List.of()));
+    return new ReferralTransfer(listed.context(), item, sent)
+        .keepAsSent(opened, listed.agency(), merger);
   }
 
   /** Adds the referral to a case without starting a review, and returns the case's id. */
-  String toExistingCase(String reference) {
+  String toExistingCase(PublicReferralCommand.AddReferral command) {
+    ReferrerListing listed =
+        ReferrerListing.add(context, sent.referral().agency(), sent.referral().answers());
+    return new ReferralTransfer(listed.context(), item, sent).add(command, listed.agency());
+  }
+
+  private String add(PublicReferralCommand.AddReferral command, String agency) {
+    String reference = command.caseReference();
     RequestContext.OpenedCase opened =
         context
             .request()
@@ -86,7 +145,87 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                 () ->
                     RollbackException.refused(
                         Reason.input("case", "Enter the reference of a case that you can open.")));
-    return addNoteAndFiles(CommandContext.requireDeclarations(opened), origin() + answers());
+    var merger = new FamilyMerger(CommandContext.requireDeclarations(opened), sent, command);
+    String id = keepAsSent(opened, agency, merger);
+    merger.changes().forEach(change -> apply(context.openCase(reference), change));
+    return id;
+  }
+
+  private String keepAsSent(RequestContext.OpenedCase opened, String agency, FamilyMerger merger) {
+    return addWithFiles(
+        opened,
+        RollingUpgrade.isUnderWay(context.tx())
+            ? notes(origin() + answers())
+            : entries(reviewIn(opened), agency, merger));
+  }
+
+  /** Returns the latest review of the type that was asked for, or else the latest of any type. */
+  private String reviewIn(RequestContext.OpenedCase opened) {
+    List<ReviewStatus> reviews = opened.assessment().reviews();
+    return Stream.concat(
+            reviews.stream(),
+            reviews.stream().filter(review -> review.type().id().equals(item.row().type())))
+        .reduce((earlier, later) -> later)
+        .map(ReviewStatus::review)
+        .orElse(ReviewType.OF_CASE);
+  }
+
+  private List<JournalEvent> entries(String review, String agency, FamilyMerger merger) {
+    ReferralCommand.Refer referral = sent.referral();
+    String reference = item.row().reference();
+    Map<String, Value> answers = new HashMap<>(referral.answers());
+    answers.entrySet().removeAll(referral.facts().entrySet());
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(
+        new FurtherReferralEvent.ReferralAdded(
+            review,
+            reference,
+            sent.framework().version(),
+            referral.type(),
+            agency,
+            new AtInstant(item.row().received()),
+            answers));
+    for (ReferredPerson person : sent.people()) {
+      Optional<String> member = merger.memberOf(person);
+      if (!person.details().isEmpty()) {
+        events.add(
+            new FurtherReferralEvent.PersonReferred(
+                review, reference, person.position(), member, person.details()));
+      }
+      person
+          .facts()
+          .ifPresent(
+              facts ->
+                  events.add(
+                      new FurtherReferralEvent.FactsReferred(
+                          review, reference, person.position(), member, facts)));
+    }
+    return events;
+  }
+
+  /** The engine's refusals name no one, so each is tied to the person whom it is about. */
+  private void apply(RequestContext.OpenedCase opened, FamilyMerger.Change change) {
+    List<JournalEvent> events = List.of(change.event());
+    if (Engine.validate(
+            opened.caseFile(), followUp().proposal(events).notBefore(opened.journal().entries()))
+        instanceof Ruling.Refused refused) {
+      throw RollbackException.refused(
+          refused.reasons().stream()
+              .map(reason -> reason.about(change.person()))
+              .map(
+                  reason ->
+                      change.event() instanceof FamilyEvent.SubjectRecorded
+                          ? reason.withRemedy(
+                              "Add them as a relative for now. You can make them a subject from their page in the case.")
+                          : reason)
+              .toList());
+    }
+    new CaseCommandHandler(followUp()).append(opened.row(), opened.journal(), events);
+  }
+
+  private CommandContext followUp() {
+    return new CommandContext(
+        context.request(), context.options().forFollowUp(), context.fileTexts());
   }
 
   /**
@@ -114,7 +253,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     return new ReferralCommand.Refer(type.id(), agency, facts, answers, original.family());
   }
 
-  private static void retainValid(Map<String, Value> values, Collection<Field> fields) {
+  static void retainValid(Map<String, Value> values, Collection<Field> fields) {
     values
         .entrySet()
         .removeIf(
@@ -133,8 +272,8 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
   private void requireEffective(CommandContext atReceipt, ReferralCommand.Refer referral) {
     Ruling ruling =
         Engine.validate(
-            context.data().asCaseFile(Ids.next(context.now()), List.of()),
-            atReceipt.proposal(ReviewEventMapper.referralEvents(referral)));
+            atReceipt.data().asCaseFile(Ids.next(context.now()), List.of()),
+            atReceipt.proposal(ReferralEvents.of(referral)));
     List<Reason> breaches =
         CommandContext.requireAccepted(ruling).stream()
             .flatMap(entry -> entry.verdict().marks().stream())
@@ -151,13 +290,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
   }
 
   private String origin() {
-    return "Referral "
-        + item.row().reference()
-        + " ("
-        + item.typeName()
-        + ") was received through the public form on "
-        + LondonTime.format(item.row().received())
-        + ".";
+    return ReferralNote.origin(item.row().reference(), item.typeName(), item.row().received());
   }
 
   private String answers() {
@@ -172,12 +305,17 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     return text.toString();
   }
 
-  private String addNoteAndFiles(RequestContext.OpenedCase opened, String note) {
+  private static List<JournalEvent> notes(String note) {
     List<JournalEvent> events = new ArrayList<>();
     for (String text : split(note)) {
       events.add(
           new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, new Value.Text(text))));
     }
+    return events;
+  }
+
+  private String addWithFiles(RequestContext.OpenedCase opened, List<JournalEvent> referral) {
+    List<JournalEvent> events = new ArrayList<>(referral);
     for (FileView file : sent.files()) {
       events.add(
           new FileEvent.FileAttached(
@@ -194,10 +332,9 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                   new Value.YesNo(true)),
               Optional.empty()));
     }
-    var now =
-        new CommandContext(context.request(), context.options().forFollowUp(), context.fileTexts());
+
     List<JournalEntry> entries =
-        new CaseCommandHandler(now).append(opened.row(), opened.journal(), events).entries();
+        new CaseCommandHandler(followUp()).append(opened.row(), opened.journal(), events).entries();
     FileRepository files = context.tx().repository(FileRepository.class);
     for (JournalEntry entry : entries.subList(opened.journal().entries().size(), entries.size())) {
       entry

@@ -2,25 +2,32 @@ package org.candour.application.cases.referral;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.candour.application.cases.family.SubjectStorage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.referral.ReferralEvents;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
-import org.candour.engine.family.SubjectFields;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.ReferredPerson;
 import org.candour.engine.text.FormattedAnswer;
 
 /**
@@ -54,13 +61,112 @@ public record SentReferral(
 
   /** Returns the facts, with those of every subject. */
   public Facts facts() {
-    return new SubjectFields(framework)
-        .ofReferral(
-            new Facts(referral.facts()).meaning(framework.meanings()), relatives(), subjects());
+    return ReferralEvents.facts(referral, framework);
   }
 
-  /** Returns every answer, in the order of the form. */
+  /** Returns every answer under the numbered headings that notes and the API use. */
   public List<Part> parts() {
+    List<Part> parts = general(referral.facts());
+    parts.add(part("More about the person", FamilyFields.ofSubject(), people().get(0).details()));
+    for (int index = 0; index < relatives().size(); index++) {
+      parts.add(relative(index));
+    }
+    return answered(parts);
+  }
+
+  /** Returns every answer as pages show them, with each person's under their name. */
+  public List<Part> namedParts() {
+    Map<String, Value> shared = new HashMap<>(referral.facts());
+    Map<String, Value> own = new HashMap<>();
+    for (Field fact : framework.facts().values()) {
+      if (fact.meaning().needsFact()
+          || subjects().values().stream().anyMatch(facts -> facts.containsKey(fact.id()))) {
+        Optional.ofNullable(shared.remove(fact.id())).ifPresent(value -> own.put(fact.id(), value));
+      }
+    }
+    Family family = family();
+    List<Option> names =
+        family.members().stream()
+            .map(
+                member ->
+                    new Option(
+                        member.id(),
+                        member.name().orElseGet(() -> family.nameWithRelationship(member))))
+            .toList();
+    List<Part> parts = general(shared);
+    for (ReferredPerson person :
+        people().stream().sorted(Comparator.comparing(each -> each.facts().isEmpty())).toList()) {
+      boolean first = person.position() == 0;
+      String title =
+          names.get(person.position()).label()
+              + (person.facts().isPresent() ? ", a subject of the referral" : "");
+      List<FormattedAnswer> answers =
+          new ArrayList<>(
+              part(
+                      title,
+                      first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names),
+                      person.details())
+                  .answers());
+      answers.addAll(
+          first ? 0 : answers.size(),
+          part(title, framework.facts().values(), first ? own : person.facts().orElse(Map.of()))
+              .answers());
+      parts.add(new Part(title, answers));
+    }
+    return answered(parts);
+  }
+
+  /** Returns the answers that another type of review can take over, including the account. */
+  public Map<String, Value> answersFor(ReviewType type) {
+    List<Field> asked = type.referral().questions().stream().map(PathwayQuestion::field).toList();
+    Map<String, Value> answers = new HashMap<>(referral.answers());
+    for (FormattedAnswer account : answersMeaning(Meaning.ACCOUNT)) {
+      asked.stream()
+          .filter(field -> field.meaning() == Meaning.ACCOUNT)
+          .forEach(field -> answers.putIfAbsent(field.id(), new Value.Text(account.answer())));
+    }
+    ReferralTransfer.retainValid(
+        answers, Stream.concat(Referrer.FIELDS.stream(), asked.stream()).toList());
+    return answers;
+  }
+
+  /** Returns the answers that have this meaning. */
+  public List<FormattedAnswer> answersMeaning(Meaning meaning) {
+    return answersTo(field -> field.meaning() == meaning);
+  }
+
+  /** Returns what the referrer wrote in their own words, with present safety first. */
+  public List<FormattedAnswer> narratives() {
+    List<FormattedAnswer> answers = answersMeaning(Meaning.PRESENT_SAFETY);
+    answers.addAll(
+        answersTo(
+            field ->
+                field.kind() == FieldKind.NARRATIVE && field.meaning() != Meaning.PRESENT_SAFETY));
+    return answers;
+  }
+
+  private List<FormattedAnswer> answersTo(Predicate<Field> wanted) {
+    Map<String, Value> given = new HashMap<>(referral.facts());
+    given.putAll(referral.answers());
+    return take(
+        Stream.concat(questions().stream(), framework.facts().values().stream())
+            .filter(wanted)
+            .toList(),
+        given);
+  }
+
+  private List<Field> questions() {
+    return framework.pathway(referral.type()).stream()
+        .flatMap(type -> type.referral().questions().stream())
+        .map(PathwayQuestion::field)
+        .toList();
+  }
+
+  private static List<Part> answered(List<Part> parts) {
+    return parts.stream().filter(part -> !part.answers().isEmpty()).toList();
+  }
+
+  private List<Part> general(Map<String, Value> facts) {
     Map<String, Value> answers = new HashMap<>(referral.answers());
     List<FormattedAnswer> referrer = new ArrayList<>();
     referrer.add(
@@ -69,41 +175,60 @@ public record SentReferral(
     referrer.addAll(take(Referrer.FIELDS, answers));
     // A question that is also a case detail was asked once.
     answers.entrySet().removeAll(referral.facts().entrySet());
-    List<Field> questions =
-        framework.pathway(referral.type()).stream()
-            .flatMap(type -> type.referral().questions().stream())
-            .map(PathwayQuestion::field)
-            .toList();
 
     List<Part> parts = new ArrayList<>();
     parts.add(new Part("Referrer", referrer));
-    parts.add(part("Case details", framework.facts().values(), referral.facts()));
-    parts.add(part("The referral", questions, answers));
-    referral
-        .family()
-        .ifPresent(
-            family ->
-                parts.add(
-                    part("More about the person", FamilyFields.ofSubject(), family.subject())));
-    for (int index = 0; index < relatives().size(); index++) {
-      parts.add(relative(index));
-    }
-    return parts.stream().filter(part -> !part.answers().isEmpty()).toList();
+    parts.add(part("Case details", framework.facts().values(), facts));
+    parts.add(part("The referral", questions(), answers));
+    return parts;
   }
 
-  private List<Option> people() {
-    return IntStream.rangeClosed(0, relatives().size())
-        .mapToObj(
-            position ->
-                new Option(
-                    SubjectStorage.referredId(position),
-                    position == 0 ? "The person referred" : "Person " + position))
-        .toList();
+  /** Returns the person referred, then the others. */
+  public List<ReferredPerson> people() {
+    List<ReferredPerson> people = new ArrayList<>();
+    people.add(
+        new ReferredPerson(
+            0,
+            referral.family().map(ReferralCommand.ReferredFamily::subject).orElse(Map.of()),
+            Optional.of(referral.facts())));
+    for (int index = 0; index < relatives().size(); index++) {
+      people.add(
+          new ReferredPerson(
+              index + 1, relatives().get(index), Optional.ofNullable(subjects().get(index))));
+    }
+    return people;
+  }
+
+  /** Returns the same people as a family of their own. */
+  public Family family() {
+    return ReferredPerson.asFamily(people(), framework);
+  }
+
+  /** Returns the answers of a referral that a case holds. Its files are the case's. */
+  public static SentReferral of(CaseReferral held) {
+    List<ReferredPerson> relatives = held.people().subList(1, held.people().size());
+    Map<Integer, Map<String, Value>> subjects = new HashMap<>();
+    relatives.forEach(
+        person -> person.facts().ifPresent(facts -> subjects.put(person.position() - 1, facts)));
+    var family =
+        new ReferralCommand.ReferredFamily(
+            held.people().get(0).details(),
+            relatives.stream().map(ReferredPerson::details).toList(),
+            subjects);
+    return new SentReferral(
+        new ReferralCommand.Refer(
+            held.type(), held.agency(), held.facts(), held.answers(), Optional.of(family)),
+        held.framework(),
+        List.of());
   }
 
   private Part relative(int index) {
     String title = "Person " + (index + 1);
-    Part details = part(title, FamilyFields.ofRelative(people()), relatives().get(index));
+    Part details =
+        part(
+            title,
+            FamilyFields.ofRelative(ReferredPerson.options(relatives().size())),
+            relatives().get(index));
     Map<String, Value> facts = subjects().get(index);
     if (facts == null) {
       return details;
@@ -127,16 +252,9 @@ public record SentReferral(
     for (Field field : fields) {
       Value value = values.remove(field.id());
       if (value != null) {
-        answers.add(new FormattedAnswer(field.label(), inFull(field, value)));
+        answers.add(new FormattedAnswer(field.label(), field.fullText(value)));
       }
     }
     return answers;
-  }
-
-  /** A chronology would otherwise be given only as its number of events. */
-  private static String inFull(Field field, Value value) {
-    return value instanceof Value.Rows table
-        ? table.rows().stream().map(field::displayText).collect(Collectors.joining("\n"))
-        : field.displayText(value);
   }
 }

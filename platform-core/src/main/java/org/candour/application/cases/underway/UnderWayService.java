@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.ReviewEventMapper;
 import org.candour.application.common.command.AddReviewUnderWay;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
@@ -58,7 +58,7 @@ public record UnderWayService(CommandRunner runner, QueryRunner queries) {
       CommandContext context, String id, AddReviewUnderWay command) {
     PastWork work =
         new PastWork(
-            ReviewEventMapper.referralEvents(command.referral()),
+            ReferralEvents.of(command.referral()),
             command.received(),
             command.steps(),
             command.finishedStages());

@@ -1,8 +1,12 @@
 package org.candour.application.common.command;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
 
 /** A command of the business unit on the public referral form, or on a referral sent through it. */
 public sealed interface PublicReferralCommand extends Command {
@@ -35,17 +39,89 @@ public sealed interface PublicReferralCommand extends Command {
   @CommandLabel("Accept a public referral")
   record AcceptReferral(String referral, Optional<String> agency) implements OnReferral {}
 
-  /** Adds the referral to a case as a shared note, with its files. */
+  /**
+   * Opens a review that another area leads, in place of the type that was asked for. The case keeps
+   * the referral as it was sent.
+   *
+   * @param answers to the questions of that type which the referrer did not answer
+   */
+  @Stored("AcceptAsLedElsewhere")
+  @CommandLabel("Accept a public referral that another area leads")
+  record AcceptAsLedElsewhere(String referral, String type, Map<String, Value> answers)
+      implements OnReferral {
+    public AcceptAsLedElsewhere {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * Adds the referral to a case, with its files.
+   *
+   * @param people anyone who is not listed is left out of the family
+   */
   @Stored("AddReferral")
   @CommandLabel("Add a public referral to a case")
-  record AddReferral(String referral, String caseReference) implements OnReferral {}
+  record AddReferral(
+      String referral,
+      String caseReference,
+      List<PersonChoice> people,
+      List<ContactWarning> warnings)
+      implements OnReferral {
+    public AddReferral {
+      people = List.copyOf(Objects.requireNonNullElse(people, List.of()));
+      warnings = List.copyOf(Objects.requireNonNullElse(warnings, List.of()));
+    }
+
+    /** Leaves the family as it is. */
+    public AddReferral(String referral, String caseReference) {
+      this(referral, caseReference, List.of(), List.of());
+    }
+  }
+
+  /**
+   * What becomes of one of a referral's people.
+   *
+   * @param person their {@link #idAt id}
+   * @param member who they already are or, if they are new, whose relative: a member of the family
+   *     or another person in the referral
+   * @param relationship replaces the one that the referrer gave
+   */
+  @Stored
+  record PersonChoice(
+      String person, Place as, Optional<String> member, Optional<String> relationship) {
+    /** Their place in the case. */
+    @Stored
+    public enum Place {
+      EXISTING,
+      RELATIVE,
+      SUBJECT,
+      LEFT_OUT
+    }
+
+    /** Returns the id of the nth person in the referral; 0 is the person referred. */
+    public static String idAt(int position) {
+      return "person-" + position;
+    }
+  }
+
+  /**
+   * A warning about a member of the family or a person in the referral. It lifts no earlier one.
+   */
+  @Stored
+  record ContactWarning(String person, boolean doNotContact, Optional<String> safetyWarning) {}
 
   /** Declines the referral, which is kept for the scrutineer. */
   @Stored("DeclineReferral")
   @CommandLabel("Decline a public referral")
   record DeclineReferral(String referral, String reason) implements OnReferral {}
 
-  /** Places or lifts a legal hold on a declined referral. */
+  /** Records that someone has a conflict of interest in the referral, or no longer has one. */
+  @Stored("RecordReferralConflict")
+  @CommandLabel("Record or end a conflict of interest in a public referral")
+  record RecordReferralConflict(String referral, PersonId person, boolean conflicted)
+      implements OnReferral {}
+
+  /** Places or lifts a legal hold on a waiting or declined referral. */
   @Stored("HoldReferral")
   @CommandLabel("Place or lift a legal hold on a public referral")
   record HoldReferral(String referral, boolean held, String reason) implements OnReferral {}

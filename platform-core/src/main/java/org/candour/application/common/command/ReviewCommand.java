@@ -1,5 +1,6 @@
 package org.candour.application.common.command;
 
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -26,6 +27,17 @@ public sealed interface ReviewCommand extends CaseCommand {
   @Stored("SetAside")
   @CommandLabel("Close a case that was opened by mistake")
   record SetAside(Optional<String> instead, String reason) implements ReviewCommand {
+    @Override
+    public boolean requiresVersionCheck() {
+      return true;
+    }
+  }
+
+  /** Closes a case that another area has agreed to lead. Nothing is sent to that area. */
+  @Stored("PassOn")
+  @CommandLabel("Close a case that was passed to another area")
+  record PassOn(String area, Optional<String> theirReference, LocalDate agreed)
+      implements ReviewCommand {
     @Override
     public boolean requiresVersionCheck() {
       return true;

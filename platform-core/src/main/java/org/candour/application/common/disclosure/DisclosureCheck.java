@@ -1,5 +1,6 @@
 package org.candour.application.common.disclosure;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,10 +14,15 @@ import org.candour.application.common.identifiers.DistinctiveSearch;
 import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
@@ -34,12 +40,14 @@ public final class DisclosureCheck {
   private final PersonId person;
   private final Map<String, CaseIdentifiers> readable = new HashMap<>();
   private @Nullable Map<CaseRow, CaseIdentifiers> everyCase;
+  private @Nullable Map<String, CaseIdentifiers> everyReferral;
 
   /**
    * What was found in one text.
    *
    * @param shown the matches that the person is told of, in order
-   * @param closed the other matches, by case id, which must not affect what the person sees
+   * @param closed the other matches, by case id or referral's reference, which must not affect what
+   *     the person sees
    * @param restricted whether it quotes a restricted answer of its own case, which no reason allows
    */
   public record Matches(List<Hit> shown, Map<String, List<Hit>> closed, boolean restricted) {
@@ -50,7 +58,8 @@ public final class DisclosureCheck {
 
   /** The search for one case's details, and the same for those that the person can read. */
   private record Search(
-      CaseRow row,
+      String id,
+      Instant since,
       Function<IndexedText, List<Hit>> all,
       Function<IndexedText, List<Hit>> readable) {}
 
@@ -70,6 +79,15 @@ public final class DisclosureCheck {
 
   /** Returns the matches in each text. */
   public List<Matches> search(List<String> texts, SearchScope scope) {
+    return search(texts, scope, text -> Instant.MAX);
+  }
+
+  /**
+   * Returns the matches in texts that are already shared. Anyone can send a referral, so one that
+   * came later does not count until it is accepted.
+   */
+  public List<Matches> search(
+      List<String> texts, SearchScope scope, Function<String, Instant> sharedAt) {
     IndexedText whole = new IndexedText(String.join("\n", texts));
     List<Search> searches = new ArrayList<>();
     for (Map<CaseRow, CaseIdentifiers> cases : List.of(scope.own(), scope.linked())) {
@@ -80,10 +98,7 @@ public final class DisclosureCheck {
     others(scope)
         .forEach(
             (row, every) -> {
-              CaseIdentifiers details =
-                  scope.others() == SearchScope.Others.PEOPLE
-                      ? every.ofPeople(row.reference())
-                      : every;
+              CaseIdentifiers details = scope.soughtIn(row.reference(), every);
               if (scope.own().keySet().stream().anyMatch(own -> own.id().equals(row.id()))) {
                 details = details.restricting(RestrictedWords.NONE);
               }
@@ -92,11 +107,20 @@ public final class DisclosureCheck {
                     .ifPresent(searches::add);
               }
             });
+    if (scope.others() != SearchScope.Others.NONE) {
+      searches.addAll(referralSearches(scope, whole));
+    }
     Function<IndexedText, List<Hit>> added = anyPart(scope.added());
     return texts.stream()
         .map(
             text ->
-                matches(texts.size() == 1 ? whole : new IndexedText(text), scope, added, searches))
+                matches(
+                    texts.size() == 1 ? whole : new IndexedText(text),
+                    scope,
+                    added,
+                    searches.stream()
+                        .filter(search -> !search.since().isAfter(sharedAt.apply(text)))
+                        .toList()))
         .toList();
   }
 
@@ -111,7 +135,8 @@ public final class DisclosureCheck {
     Function<IndexedText, List<Hit>> all = method.apply(details);
     return all.apply(text).isEmpty()
         ? Optional.empty()
-        : Optional.of(new Search(row, all, method.apply(details.within(readable(row)))));
+        : Optional.of(
+            new Search(row.id(), Instant.MIN, all, method.apply(details.within(readable(row)))));
   }
 
   private static Function<IndexedText, List<Hit>> anyPart(CaseIdentifiers details) {
@@ -139,8 +164,7 @@ public final class DisclosureCheck {
     for (Search search : searches) {
       search.all().apply(text).stream()
           .filter(hit -> shown.stream().noneMatch(seen -> seen.covers(hit)))
-          .forEach(
-              hit -> closed.computeIfAbsent(search.row().id(), id -> new ArrayList<>()).add(hit));
+          .forEach(hit -> closed.computeIfAbsent(search.id(), id -> new ArrayList<>()).add(hit));
     }
     boolean restricted =
         Stream.concat(Stream.of(scope.added()), scope.own().values().stream())
@@ -173,5 +197,44 @@ public final class DisclosureCheck {
           }
           return known;
         });
+  }
+
+  /** A person reads all of a referral or none of it. */
+  private List<Search> referralSearches(SearchScope scope, IndexedText text) {
+    if (everyReferral == null) {
+      everyReferral = request.data().cases().referralIdentifiers(this::entriesOf);
+    }
+    var access = ReferralAccess.of(request);
+    List<Search> searches = new ArrayList<>();
+    everyReferral.forEach(
+        (reference, details) -> {
+          Function<IndexedText, List<Hit>> all = distinctive(scope.soughtIn(reference, details));
+          if (!all.apply(text).isEmpty()) {
+            referral(reference)
+                .map(
+                    row ->
+                        new Search(
+                            reference,
+                            row.received(),
+                            all,
+                            access.readsAnswers(row, person) ? all : any -> List.of()))
+                .ifPresent(searches::add);
+          }
+        });
+    return searches;
+  }
+
+  private List<JournalEntry> entriesOf(String reference) {
+    return referral(reference)
+        .flatMap(row -> UnacceptedReferral.of(request, row))
+        .<List<JournalEntry>>map(referral -> referral.caseFile().journal())
+        .orElse(List.of());
+  }
+
+  private Optional<PublicReferralRow> referral(String reference) {
+    return request
+        .tx()
+        .repository(PublicReferralRepository.class)
+        .find(request.partnership(), reference);
   }
 }

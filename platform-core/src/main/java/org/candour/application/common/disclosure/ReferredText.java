@@ -12,7 +12,6 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
  *
  * @param record the case or matter that holds it; empty if a body's journal does
  * @param meeting the meeting that it belongs to, if any
- * @param matched the reference of the case that it matches
  * @param matches empty if the match is inside an attached file
  * @param withheld whether it is kept from outsiders meanwhile
  */
@@ -23,7 +22,7 @@ public record ReferredText(
     String where,
     String author,
     LocalDate day,
-    String matched,
+    MatchedRecord matched,
     Optional<String> file,
     List<IdentifierMatch> matches,
     boolean withheld) {

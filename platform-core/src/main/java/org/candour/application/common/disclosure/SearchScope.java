@@ -36,4 +36,9 @@ public record SearchScope(
   public static SearchScope ofPublic(CaseIdentifiers own) {
     return new SearchScope(Map.of(), Map.of(), own, Others.PEOPLE_AND_REFERENCES, Set.of());
   }
+
+  /** Returns the details of another case, or of a referral, that are searched for. */
+  CaseIdentifiers soughtIn(String reference, CaseIdentifiers details) {
+    return others == Others.PEOPLE ? details.ofPeople(reference) : details;
+  }
 }

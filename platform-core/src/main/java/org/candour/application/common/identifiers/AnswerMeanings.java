@@ -20,7 +20,13 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
+import org.candour.engine.referrals.ReferralNote;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Says what the answers in a case's journal may be, for the name check. An entry does not say which
@@ -31,6 +37,7 @@ public final class AnswerMeanings {
   public static final AnswerMeanings BUILT_IN = new AnswerMeanings(List.of());
 
   private final Map<String, List<Field>> questions = new HashMap<>();
+  private final List<Framework> versions;
   private final Set<Field> atReferral = new HashSet<>();
 
   /** One answer, or one cell of a repeating question's answer. */
@@ -38,6 +45,7 @@ public final class AnswerMeanings {
 
   /** The latest version that has a question decides what it means. */
   public AnswerMeanings(List<Framework> versions) {
+    this.versions = List.copyOf(versions);
     for (Framework version : versions) {
       questions.putAll(
           Stream.concat(version.facts().values().stream(), version.questions().stream())
@@ -46,10 +54,25 @@ public final class AnswerMeanings {
     }
   }
 
+  /** Returns the referrals that are stored as notes, both as written and as corrected. */
+  Stream<JournalEvent> referralsInNotes(List<JournalEntry> journal) {
+    List<KnownEntry> corrected =
+        Journal.of(journal).known().stream()
+            .filter(known -> known.event() instanceof NoteEvent)
+            .toList();
+    List<KnownEntry> written =
+        Journal.of(corrected.stream().map(KnownEntry::entry).toList()).known();
+    return Stream.of(written, corrected)
+        .distinct()
+        .flatMap(notes -> ReferralNote.in(notes, versions).stream())
+        .flatMap(ReferralNote::events);
+  }
+
   Stream<Answer> in(JournalEvent event) {
     // A policy's question may have the id of a family detail, and mean something else.
     boolean builtIn =
         event instanceof FamilyEvent
+            || event instanceof FurtherReferralEvent.PersonReferred
             || event instanceof ContactEvent
             || event instanceof AuditEvent
             || event instanceof CorrectionEvent;

@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -88,12 +89,14 @@ public record CaseIdentifiers(
     CaseIdentifiers found = none();
     found.references.add(reference);
     List<AnswerMeanings.Answer> answers = new ArrayList<>();
-    for (JournalEntry entry : journal) {
-      if (EventTraits.of(entry.event()).reach().leavesCase()) {
+    for (JournalEvent event :
+        Stream.concat(journal.stream().map(JournalEntry::event), meanings.referralsInNotes(journal))
+            .toList()) {
+      if (EventTraits.of(event).reach().leavesCase()) {
         continue;
       }
-      meanings.in(entry.event()).forEach(answers::add);
-      agenciesIn(entry.event())
+      meanings.in(event).forEach(answers::add);
+      agenciesIn(event)
           .flatMap(id -> Stream.ofNullable(agencies.get(id)))
           .filter(agency -> agency.isOrganisation() || SCHOOL_IN_TEXT.matcher(agency.name()).find())
           .forEach(agency -> found.schools.add(agency.name().replaceFirst(" \\(.*\\)$", "")));
@@ -247,6 +250,9 @@ public record CaseIdentifiers(
     }
     if (event instanceof AgencyEvent.AgenciesAsked asked) {
       return asked.agencies().stream();
+    }
+    if (event instanceof FurtherReferralEvent.ReferralAdded added) {
+      return Stream.of(added.agency());
     }
     return event instanceof ReviewEvent.ReviewOpened opened
         ? Stream.of(opened.agency())

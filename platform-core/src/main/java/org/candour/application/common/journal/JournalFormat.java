@@ -28,6 +28,7 @@ import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReportCommand;
@@ -145,6 +146,7 @@ public final class JournalFormat {
             .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
+            .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
@@ -192,6 +194,15 @@ public final class JournalFormat {
   /** Keeps the content of a personal value out of the stored entry. */
   @JsonIgnoreProperties("content")
   private interface PersonalValueMixin {}
+
+  /** Omits empty choices, to match requests serialised before they existed. */
+  interface AddReferralMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<PublicReferralCommand.PersonChoice> people();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<PublicReferralCommand.ContactWarning> warnings();
+  }
 
   /** Omits empty values, which a reader treats as unknown. */
   interface SittingMixin {

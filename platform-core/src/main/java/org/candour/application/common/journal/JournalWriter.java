@@ -52,6 +52,9 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
   /** The status of a case that was opened by mistake. */
   public static final String MISTAKE = "opened-by-mistake";
 
+  /** The status of a case that was passed to another area. */
+  public static final String PASSED_ON = "passed-on";
+
   /** The kind of a case in which no review has started. */
   public static final String NO_REVIEW = "none";
 
@@ -209,8 +212,8 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
   }
 
   private static String status(Assessment assessment) {
-    if (assessment.mistake().isPresent()) {
-      return MISTAKE;
+    if (assessment.closure().isPresent()) {
+      return assessment.mistake().isPresent() ? MISTAKE : PASSED_ON;
     }
     return assessment.concluded() ? "concluded" : OPEN;
   }

@@ -15,6 +15,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -63,6 +64,7 @@ final class PersonalDataSplitter {
             || framework.isPersonal(field)
             || ABSENCE_DATES.contains(field)
             || entry.event() instanceof FamilyEvent
+            || entry.event() instanceof FurtherReferralEvent
             || entry.event() instanceof AuditEvent
             || entry.event() instanceof ReportEvent.ReportFiguresFrozen
             || entry.event() instanceof ContactEvent;

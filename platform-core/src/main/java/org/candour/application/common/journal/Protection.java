@@ -22,6 +22,7 @@ import org.candour.domain.journal.FamilyEvent.RelativeAdded;
 import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PersonEvent.SessionsEnded;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicReferralEvent.PublicReferralHandled;
 import org.candour.domain.journal.RetentionEvent.HoldLifted;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
@@ -67,8 +68,19 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
               event -> set(event, "guest", event.meeting(), event.item(), event.person())),
           kind(HoldPlaced.class, event -> set(event, "hold", event.meeting(), event.person())),
           kind(HoldLifted.class, event -> lift(event, "hold", event.meeting(), event.person())),
+          kind(
+              PublicReferralEvent.PublicReferralRedacted.class,
+              event -> set(event, "redaction", event.reference(), event.places())),
           kind(ProgramTold.class, Protection::ofWebhook),
           kind(PublicReferralHandled.class, Protection::ofReferral),
+          kind(
+              PublicReferralEvent.ReferralConflictRecorded.class,
+              event ->
+                  List.of(
+                      new Protection(
+                          List.of("conflict", event.reference(), event.person()),
+                          !event.conflicted(),
+                          event))),
           kind(Corrected.class, Protection::ofWithdrawal),
           kind(
               RelativeAdded.class,

@@ -8,10 +8,13 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -30,7 +33,15 @@ public final class RollingUpgrade {
 
   /** The kinds of entry that this release adds. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
-      Set.of(ReportEvent.ReportTextChecked.class, ProtectionEvent.ProtectionsRecorded.class);
+      Set.of(
+          ReviewEvent.CasePassedOn.class,
+          FurtherReferralEvent.ReferralAdded.class,
+          FurtherReferralEvent.PersonReferred.class,
+          FurtherReferralEvent.FactsReferred.class,
+          PublicReferralEvent.PublicReferralRedacted.class,
+          PublicReferralEvent.ReferralConflictRecorded.class,
+          ReportEvent.ReportTextChecked.class,
+          ProtectionEvent.ProtectionsRecorded.class);
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.AnswerMeanings;
@@ -153,11 +155,11 @@ public final class CaseLoader {
   /** Returns the identifiers of every case and matter, without checking access. */
   public Map<CaseRow, CaseIdentifiers> allIdentifiers() {
     Map<CaseRow, CaseIdentifiers> all = new LinkedHashMap<>();
-    List<Integer> policies = data.history().versions().stream().map(Framework::version).toList();
+
     List<CaseRow> missing = new ArrayList<>();
     for (CaseRow row : tx.repository(DisclosureRepository.class).everyRecord(partnership)) {
       identifiers
-          .get(partnership, row, policies)
+          .get(partnership, row.id(), row.tag(), policies())
           .ifPresentOrElse(found -> all.put(row, found), () -> missing.add(row));
     }
     List<StoredCase> loaded = inBatches(missing);
@@ -165,23 +167,54 @@ public final class CaseLoader {
       CaseRow row = missing.get(i);
       CaseIdentifiers found = identifiersIn(row, loaded.get(i).caseFile().journal());
       all.put(row, found);
-      identifiers.put(partnership, row, policies, found);
+      identifiers.put(partnership, row.id(), row.tag(), policies(), found);
     }
     return all;
   }
 
+  /**
+   * Returns the identifiers of every waiting or declined referral, by reference, without checking
+   * access.
+   *
+   * @param entries reads a referral that is not in the cache
+   */
+  public Map<String, CaseIdentifiers> referralIdentifiers(
+      Function<String, List<JournalEntry>> entries) {
+    Map<String, CaseIdentifiers> all = new TreeMap<>();
+    tx.repository(DisclosureRepository.class)
+        .referralTags(partnership)
+        .forEach(
+            (reference, tag) -> {
+              Optional<CaseIdentifiers> cached =
+                  identifiers.get(partnership, reference, tag, policies());
+              CaseIdentifiers found =
+                  cached.orElseGet(() -> identifiersIn(reference, entries.apply(reference)));
+              if (cached.isEmpty()) {
+                identifiers.put(partnership, reference, tag, policies(), found);
+              }
+              all.put(reference, found);
+            });
+    return all;
+  }
+
+  private List<Integer> policies() {
+    return data.history().versions().stream().map(Framework::version).toList();
+  }
+
   /** Returns the identifiers in these entries of a case or matter. */
   public CaseIdentifiers identifiersIn(CaseRow row, List<JournalEntry> entries) {
-    List<Framework> versions = data.history().versions();
     CaseIdentifiers details =
         isMatter(row.kind())
             ? CaseIdentifiers.ofMatter(entries)
-            : CaseIdentifiers.of(
-                row.reference(),
-                entries,
-                versions.get(versions.size() - 1).agencies(),
-                answerMeanings());
+            : identifiersIn(row.reference(), entries);
     return details.restricting(RestrictedContent.in(entries).words());
+  }
+
+  /** Returns the identifiers in these entries of a case or referral, without restricted words. */
+  public CaseIdentifiers identifiersIn(String reference, List<JournalEntry> entries) {
+    List<Framework> versions = data.history().versions();
+    return CaseIdentifiers.of(
+        reference, entries, versions.get(versions.size() - 1).agencies(), answerMeanings());
   }
 
   /** Returns what the answers to the partnership's questions are. */

@@ -66,6 +66,9 @@ final class ClosedPartnershipPolicy {
     if (command instanceof AccessCommand.AgreeOnAccess agreement) {
       return agreement.act() != AccessEvent.AnswerAgreed.Reply.GIVE;
     }
+    if (command instanceof PublicReferralCommand.RecordReferralConflict conflict) {
+      return conflict.conflicted();
+    }
     if (command instanceof AppointmentCommand.WithdrawAppointment withdrawal) {
       // Withdrawing the end of an appointment would give access back.
       return data

@@ -5,13 +5,12 @@ import com.github.benmanes.caffeine.cache.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.identifiers.CaseIdentifiers;
-import org.candour.application.common.store.CaseRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
 /**
- * Keeps each case's identifiers while its version tag and the policy's versions are unchanged, for
- * no longer than its assessment.
+ * Keeps each case's or referral's identifiers while its version tag and the policy's versions are
+ * unchanged, for no longer than its assessment.
  */
 final class IdentifierCache {
   private static final long MAX_BYTES = 32L << 20;
@@ -31,16 +30,21 @@ final class IdentifierCache {
                       + tagged.identifiers().restricted().sentences().size()
                       + 3L));
 
-  Optional<CaseIdentifiers> get(PartnershipId partnership, CaseRow row, List<Integer> policies) {
+  Optional<CaseIdentifiers> get(
+      PartnershipId partnership, String id, ByteString tag, List<Integer> policies) {
     return cases
-        .get(new JournalKey(partnership, row.id()))
-        .filter(tagged -> tagged.tag().equals(row.tag()) && tagged.policies().equals(policies))
+        .get(new JournalKey(partnership, id))
+        .filter(tagged -> tagged.tag().equals(tag) && tagged.policies().equals(policies))
         .map(Tagged::identifiers);
   }
 
   void put(
-      PartnershipId partnership, CaseRow row, List<Integer> policies, CaseIdentifiers identifiers) {
-    cases.put(new JournalKey(partnership, row.id()), new Tagged(row.tag(), policies, identifiers));
+      PartnershipId partnership,
+      String id,
+      ByteString tag,
+      List<Integer> policies,
+      CaseIdentifiers identifiers) {
+    cases.put(new JournalKey(partnership, id), new Tagged(tag, policies, identifiers));
   }
 
   void evict(PartnershipId partnership) {

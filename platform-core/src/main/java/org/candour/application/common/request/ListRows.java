@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.domain.time.EventTime;
@@ -72,8 +73,16 @@ public final class ListRows {
       String subject,
       List<ReviewLine> reviews,
       Optional<Found> found) {
+    /** Whether it was opened by mistake or passed on, so that its reviews' stages would mislead. */
+    public boolean wasClosedEarly() {
+      return status.equals(JournalWriter.MISTAKE) || status.equals(JournalWriter.PASSED_ON);
+    }
+
     /** Returns the status formatted for display. */
     public String statusLabel() {
+      if (status.equals(JournalWriter.PASSED_ON)) {
+        return "Passed to another area";
+      }
       return status.substring(0, 1).toUpperCase(Locale.UK) + status.substring(1).replace('-', ' ');
     }
   }

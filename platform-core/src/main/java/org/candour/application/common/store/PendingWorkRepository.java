@@ -33,6 +33,8 @@ public interface PendingWorkRepository {
   /** Returns the partnerships that may have a webhook message to deliver now. */
   List<PartnershipId> withWebhooksDue(Instant now);
 
+  List<PartnershipId> withExpiredReferralDrafts(Instant now);
+
   /** Returns those of the given partnerships that have files to scan, index or remove. */
   List<PartnershipId> withFilesToMaintain(List<PartnershipId> among);
 

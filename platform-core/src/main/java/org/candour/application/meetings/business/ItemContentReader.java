@@ -1,5 +1,6 @@
 package org.candour.application.meetings.business;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,10 +39,22 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
           "Not shown yet",
           List.of(new HandoverContent.Line("", "Open the case and make your declarations first.")));
 
+  private record Passed(List<HandoverContent.Section> sections, Instant at) {
+    Map<String, Instant> quotations() {
+      return sections.stream()
+          .flatMap(section -> section.lines().stream())
+          .map(HandoverContent.Line::quoted)
+          .filter(text -> !text.isEmpty())
+          .distinct()
+          .collect(Collectors.toMap(text -> text, text -> at));
+    }
+  }
+
   /** Returns the content by item id. The caller has checked that the user may see the items. */
   Map<String, List<ItemContent>> of(List<BusinessItem> items) {
     Map<String, List<HandoverContent.Section>> passed = new HashMap<>();
     Set<String> matched = new HashSet<>();
+    Map<String, Instant> passedAt = new HashMap<>();
     for (BusinessItem item : items) {
       item.caseId()
           .filter(id -> Handover.raised(item))
@@ -49,22 +62,22 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
           .ifPresent(
               row -> {
                 LoadedCase loaded = request.data().cases().load(row, request.now());
-                List<HandoverContent.Section> sections =
-                    mustDeclare(row, loaded) ? List.of(UNDECLARED) : sections(item, loaded);
+                Passed content =
+                    mustDeclare(row, loaded)
+                        ? new Passed(List.of(UNDECLARED), request.now())
+                        : passed(item, loaded);
+                passedAt.putAll(content.quotations());
                 CaseIdentifiers own =
                     request.data().cases().identifiersIn(row, loaded.journal().entries());
                 matched.addAll(
                     matches(
-                        sections,
+                        content.quotations(),
                         SearchScope.of(
                             Map.of(row, own.ofPeople(row.reference())), SearchScope.Others.NONE)));
-                passed.put(item.id(), sections);
+                passed.put(item.id(), content.sections());
               });
     }
-    matched.addAll(
-        matches(
-            passed.values().stream().flatMap(List::stream).toList(),
-            SearchScope.of(Map.of(), SearchScope.Others.PEOPLE)));
+    matched.addAll(matches(passedAt, SearchScope.of(Map.of(), SearchScope.Others.PEOPLE)));
 
     Map<String, List<ItemContent>> content = new HashMap<>();
     passed.forEach(
@@ -81,12 +94,12 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
   }
 
   /** A duty that is done again before the meeting updates its item. */
-  private List<HandoverContent.Section> sections(BusinessItem item, LoadedCase loaded) {
+  private Passed passed(BusinessItem item, LoadedCase loaded) {
     List<Handover> all = Handover.in(loaded.assessment(), loaded.journal().entries());
     Optional<Handover> raising =
         all.stream().filter(handover -> handover.itemId().equals(item.id())).findFirst();
     if (raising.isEmpty()) {
-      return List.of();
+      return new Passed(List.of(), request.now());
     }
     Set<String> otherItems =
         agenda.all().stream()
@@ -101,23 +114,22 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
         .reduce((earlier, later) -> later)
         .map(
             latest ->
-                new HandoverContent(
-                        latest, loaded.journal().entries(), request.caller().framework())
-                    .sections())
-        .orElse(List.of(WITHDRAWN));
+                new Passed(
+                    new HandoverContent(
+                            latest, loaded.journal().entries(), request.caller().framework())
+                        .sections(),
+                    latest.entry().entry().metadata().recorded()))
+        .orElse(new Passed(List.of(WITHDRAWN), request.now()));
   }
 
-  private List<String> matches(List<HandoverContent.Section> sections, SearchScope scope) {
-    List<String> texts =
-        sections.stream()
-            .flatMap(section -> section.lines().stream())
-            .map(HandoverContent.Line::quoted)
-            .filter(text -> !text.isEmpty())
-            .toList();
+  private List<String> matches(Map<String, Instant> passedAt, SearchScope scope) {
+    List<String> texts = List.copyOf(passedAt.keySet());
     if (texts.isEmpty()) {
       return List.of();
     }
-    List<DisclosureCheck.Matches> found = new DisclosureCheck(request).search(texts, scope);
+    List<DisclosureCheck.Matches> found =
+        new DisclosureCheck(request)
+            .search(texts, scope, text -> passedAt.getOrDefault(text, Instant.MAX));
     return IntStream.range(0, texts.size())
         .filter(index -> !found.get(index).isEmpty())
         .mapToObj(texts::get)

@@ -22,7 +22,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ProgressEvent.StepDone;
-import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
@@ -34,6 +33,8 @@ import org.candour.engine.family.Relatives;
 import org.candour.engine.family.Sex;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.reports.Attribution;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
@@ -206,11 +207,7 @@ record CaseFrontSheet(
       lines.addAll(harmAndDates(subjects.get(0)));
     }
     lines.add(new Line("Referral received", review.opened().displayText()));
-    quotable(entries)
-        .filter(entry -> entry.event() instanceof ReviewOpened)
-        .findFirst()
-        .flatMap(referral -> account(referral, entries))
-        .ifPresent(lines::add);
+    referrals().forEach(referral -> account(referral, entries).ifPresent(lines::add));
     lines.add(
         new Line(
             "Present safety",
@@ -327,7 +324,21 @@ record CaseFrontSheet(
         add(fact, meaning, value, () -> Attribution.ofFact(fact.id(), value, entries), lines);
       }
     }
+    Map<Long, CaseReferral> referrals =
+        referrals().collect(Collectors.toMap(CaseReferral::sequence, referral -> referral));
     for (KnownEntry entry : quotable(entries).toList()) {
+      CaseReferral referral = referrals.get(entry.sequence());
+      if (referral != null) {
+        for (CaseReferral.Answer answer : referral.quotable(review.type())) {
+          add(
+              answer.field(),
+              meaning,
+              answer.value(),
+              () -> attribution(referral, answer.field().id(), entries),
+              lines);
+        }
+        continue;
+      }
       String step = entry.event() instanceof StepDone done ? done.step() : Paper.REFERRAL;
       for (PathwayQuestion question : Paper.questions(step, review.type())) {
         Value value = entry.event().answers().get(question.field().id());
@@ -342,14 +353,27 @@ record CaseFrontSheet(
     return lines.stream().distinct().toList();
   }
 
-  private Optional<Line> account(KnownEntry referral, List<KnownEntry> entries) {
-    return Incident.account(view, review, referral.event().answers())
+  private Stream<CaseReferral> referrals() {
+    return new CaseReferrals(
+            Journal.of(view.withoutRestricted().history()).asOf(made), view.frameworks().versions())
+        .of(review.review()).stream().filter(referral -> partOf(referral.entry()).isPresent());
+  }
+
+  private Optional<Line> account(CaseReferral referral, List<KnownEntry> entries) {
+    return Incident.account(view, review, referral)
         .map(
             account ->
                 new Line(
                     account.question().isEmpty() ? "What happened" : account.question(),
                     attribution(referral, account.id(), entries)
                         .after(twoSentences(account.text()))));
+  }
+
+  private Attribution attribution(
+      CaseReferral referral, String question, List<KnownEntry> entries) {
+    return asFact(question, entries)
+        .filter(fact -> referral.openedReview())
+        .orElseGet(() -> Attribution.of(referral.title(), referral.entry(), question, entries));
   }
 
   private Attribution attribution(KnownEntry entry, String question, List<KnownEntry> entries) {
@@ -360,20 +384,16 @@ record CaseFrontSheet(
               .orElseGet(() -> view.formatter().step(done.review(), done.step()));
       return Attribution.of(source, entry, question, entries);
     }
+    return asFact(question, entries)
+        .orElseGet(
+            () -> Attribution.of(view.formatter().title(entry.entry()), entry, question, entries));
+  }
+
+  private Optional<Attribution> asFact(String question, List<KnownEntry> entries) {
     return view.assessment()
         .facts()
         .recordedValue(question)
-        .map(fact -> Attribution.ofFact(question, fact, entries))
-        .orElseGet(() -> Attribution.of(referralSource(entry), entry, question, entries));
-  }
-
-  private String referralSource(KnownEntry entry) {
-    return entry.event() instanceof ReviewOpened opened
-        ? Optional.of(opened.agency())
-            .filter(agency -> !agency.isEmpty())
-            .map(agency -> "Referral from " + FrameworkNames.agency(view.framework(), agency))
-            .orElse("Referral")
-        : view.formatter().title(entry.entry());
+        .map(fact -> Attribution.ofFact(question, fact, entries));
   }
 
   private static void add(

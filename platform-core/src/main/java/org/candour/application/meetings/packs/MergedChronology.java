@@ -68,7 +68,8 @@ record MergedChronology(PackReviewSnapshot of) {
                 of.review(),
                 paper.paper(),
                 of.made(),
-                of.view().seenSubjects())
+                of.view().seenSubjects(),
+                of.view().frameworks())
             .stream()
             .map(PaperSource::sequence)
             .collect(Collectors.toCollection(TreeSet::new));

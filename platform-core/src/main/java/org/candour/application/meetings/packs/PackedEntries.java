@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.domain.form.Prefill;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -29,9 +30,10 @@ record PackedEntries(
       case REFERRAL_IN_PACK ->
           Optional.of(
               isPacked(
-                  event ->
-                      event instanceof ReviewEvent.ReviewOpened opened
-                          && opened.review().equals(review.review())));
+                      event ->
+                          event instanceof ReviewEvent.ReviewOpened opened
+                              && opened.review().equals(review.review()))
+                  && hasFurtherReferrals());
       case RETURNS_IN_PACK ->
           review.steps().stream()
               .filter(
@@ -44,6 +46,13 @@ record PackedEntries(
               .reduce(Boolean::logicalAnd);
       case AGENCIES, ABSENT_AGENCIES, DECISION_MAKERS -> Optional.empty();
     };
+  }
+
+  private boolean hasFurtherReferrals() {
+    return Journal.of(journal)
+        .active(FurtherReferralEvent.ReferralAdded.class)
+        .filter(added -> added.review().equals(review.review()))
+        .allMatch(added -> isPacked(added::equals));
   }
 
   private boolean hasReturn(StepStatus step, String agency) {

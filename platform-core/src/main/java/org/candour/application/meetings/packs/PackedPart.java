@@ -29,6 +29,12 @@ record PackedPart(
   /** The start of the variant of a return that lacks only its restricted answers. */
   static final String WITHOUT_RESTRICTED = "without ";
 
+  /**
+   * The start of the variant of a part drawn from several entries, which readers may see
+   * differently.
+   */
+  static final String COMPILED = "compiled ";
+
   PackedPart {
     passages = List.copyOf(passages);
   }
@@ -51,7 +57,9 @@ record PackedPart(
 
   /** Whether the front sheet may quote it, apart from any restricted answers. */
   boolean isQuotable() {
-    return variant.isEmpty() || variant.startsWith(WITHOUT_RESTRICTED);
+    return variant.isEmpty()
+        || variant.startsWith(COMPILED)
+        || variant.startsWith(WITHOUT_RESTRICTED);
   }
 
   /** Returns the case that a part's key names; empty for a part of the meeting itself. */

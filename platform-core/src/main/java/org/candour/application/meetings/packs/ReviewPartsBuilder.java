@@ -110,7 +110,8 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             snapshot.review(),
             drawnFrom(step, rule),
             snapshot.made(),
-            snapshot.view().seenSubjects())
+            snapshot.view().seenSubjects(),
+            snapshot.view().frameworks())
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->
@@ -119,7 +120,12 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
                     || !withheldQuestions(source).isEmpty())
         .sorted(
             Comparator.comparing(
-                source -> source.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))
+                source ->
+                    source
+                        .agency()
+                        .filter(agency -> source.referral().isEmpty())
+                        .map(agencies::indexOf)
+                        .orElse(Integer.MAX_VALUE)))
         .map(this::answered)
         .filter(
             part ->
@@ -155,6 +161,9 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
       passages.addAll(blanksOfUpload(source));
     }
     String variant = withdrawn ? "back" : "";
+    if (!withdrawn && source.referral().filter(referral -> !referral.openedReview()).isPresent()) {
+      variant = PackedPart.COMPILED + ByteString.utf8(passages.toString()).sha256().hex();
+    }
     List<String> withheld = withheldQuestions(source);
     if (!withdrawn && !withheld.isEmpty()) {
       passages.add(new Passage.Words(WITHHELD));
@@ -212,14 +221,15 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   }
 
   private String title(PaperSource source) {
-    String name = source.step().equals(Paper.REFERRAL) ? "The referral" : source.stepName();
+    if (source.referral().isPresent()) {
+      return "The referral from " + source.referral().get().from();
+    }
+    String name = source.stepName();
     Optional<String> agency = source.agency().map(snapshot::agency);
     if (agency.isEmpty()) {
       return name;
     }
-    if (source.step().equals(Paper.REFERRAL)) {
-      return name + " from " + agency.get();
-    }
+
     if (isNilReturn(source)) {
       return "Nil return from " + agency.get();
     }

@@ -108,6 +108,14 @@ public record AssignmentNotifier(
 
   /** Notifies every recipient of a notice, whether or not they have access to the case. */
   private void notice(NoticeSent noticeSent, long sequence) {
+    if (noticeSent.to().contains(PersonId.REFERRER)) {
+      new ReferrerNoticeNotifier(mailEnqueuer())
+          .enqueue(
+              caseId,
+              NoticeQueries.outboxKey(noticeSent.review(), noticeSent.step()),
+              Long.toString(sequence),
+              context.person());
+    }
     mailEnqueuer()
         .enqueue(
             noticeSent.to().stream().sorted(Comparator.comparing(PersonId::value)).toList(),

@@ -38,9 +38,7 @@ record MailComposer(MailEnqueuer context) {
       return Optional.empty();
     }
     MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
-    if (TeamMailboxNotifier.handles(first)
-        || SurveyLinkIssuer.handles(first)
-        || PublicReferralNotifier.isForReferrer(first)) {
+    if (isForNonUser(first)) {
       Optional<RenderedMail> copy = toNonUser(first, framework, sender);
       if (copy.isEmpty()) {
         end(rows, OutboxRow.State.DROPPED, "");
@@ -98,6 +96,13 @@ record MailComposer(MailEnqueuer context) {
                 joinLink.map(IssuedInvitationLink::path)));
   }
 
+  static boolean isForNonUser(OutboxRow row) {
+    return TeamMailboxNotifier.handles(row)
+        || SurveyLinkIssuer.handles(row)
+        || PublicReferralNotifier.isForReferrer(row)
+        || ReferrerNoticeNotifier.handles(row);
+  }
+
   /** Renders an email that does not go to a user's own address. */
   private Optional<RenderedMail> toNonUser(OutboxRow row, Framework framework, MailSender sender) {
     if (isExpired(row)) {
@@ -105,6 +110,9 @@ record MailComposer(MailEnqueuer context) {
     }
     if (PublicReferralNotifier.isForReferrer(row)) {
       return new PublicReferralNotifier(context).renderReply(row, framework, sender);
+    }
+    if (ReferrerNoticeNotifier.handles(row)) {
+      return new ReferrerNoticeNotifier(context).render(row, framework, sender);
     }
     return SurveyLinkIssuer.handles(row)
         ? new SurveyLinkIssuer(context).render(row, framework, sender)

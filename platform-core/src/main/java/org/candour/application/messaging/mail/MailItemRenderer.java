@@ -38,6 +38,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               NO_CASE,
               mail -> new PackNotifier(mail.context()).render(mail.row())),
           about(
+              ReferralLimitNotifier::isAbout,
+              NO_CASE,
+              mail -> new ReferralLimitNotifier(mail.context()).render(mail.row())),
+          about(
               PublicReferralNotifier::isForBusinessUnit,
               NO_CASE,
               mail -> new PublicReferralNotifier(mail.context()).renderTask(mail.row())),

@@ -35,9 +35,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     Set<PersonId> members =
         new HashSet<>(
             Authority.at(context.now(), data.history(), data.appointments()).businessUnitMembers());
-    if (!TeamMailboxNotifier.handles(rows.get(0))
-        && !SurveyLinkIssuer.handles(rows.get(0))
-        && !PublicReferralNotifier.isForReferrer(rows.get(0))) {
+    if (!MailComposer.isForNonUser(rows.get(0))) {
       members.remove(rows.get(0).person());
     }
     members.removeIf(InvitedPerson::isProvisional);

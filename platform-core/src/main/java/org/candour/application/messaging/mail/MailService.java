@@ -14,6 +14,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -21,6 +22,9 @@ import org.candour.domain.tenancy.PartnershipId;
 public record MailService(CommandRunner runner, QueryRunner queries) {
   /** The number of rows deleted per transaction. */
   private static final int BATCH_SIZE = 1_000;
+
+  /** How long an unsent outcome can keep the address of an erased referral. */
+  private static final Duration ERASED_ADDRESS_KEPT = Duration.ofDays(7);
 
   /** Returns the email settings, or empty if the user has no role in the partnership. */
   public Optional<MailView> view(TenantUser user) {
@@ -82,6 +86,14 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
    * because their recipients and times are the evidence that notice was given.
    */
   public void purge(PartnershipId partnership, Duration retention) {
+    queries
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              tx.repository(PublicReferralRepository.class)
+                  .forgetAddresses(partnership, queries.now().minus(ERASED_ADDRESS_KEPT));
+              return true;
+            });
     Instant before = queries.now().minus(retention);
     int deleted = BATCH_SIZE;
     while (deleted == BATCH_SIZE) {

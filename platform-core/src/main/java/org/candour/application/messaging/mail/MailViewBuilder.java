@@ -83,6 +83,9 @@ record MailViewBuilder(RequestContext request) {
     if (PublicReferralNotifier.isForReferrer(row)) {
       return "The sender of referral " + row.about();
     }
+    if (ReferrerNoticeNotifier.handles(row)) {
+      return "The referrer";
+    }
     if (SurveyLinkIssuer.handles(row)) {
       return "A course participant or their manager";
     }

@@ -39,8 +39,9 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
 
   /** Returns the step that a notice's outbox row refers to. */
   public static ReviewStepKey step(OutboxRow row) {
-    int slash = row.about().indexOf('/');
-    return new ReviewStepKey(row.about().substring(0, slash), row.about().substring(slash + 1));
+    String key = ReferrerNoticeNotifier.noticeKey(row);
+    int slash = key.indexOf('/');
+    return new ReviewStepKey(key.substring(0, slash), key.substring(slash + 1));
   }
 
   /**
@@ -131,7 +132,10 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   private Optional<Sending> sending(String about) {
     List<OutboxRow> rows =
         unsettled(MailEnqueuer.of(request)).stream()
-            .filter(row -> row.subject().equals(opened.row().id()) && row.about().equals(about))
+            .filter(
+                row ->
+                    row.subject().equals(opened.row().id())
+                        && ReferrerNoticeNotifier.noticeKey(row).equals(about))
             .toList();
     return rows.stream()
         .map(OutboxRow::queuedAt)
@@ -145,7 +149,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   }
 
   private List<Person> recipients(List<OutboxRow> rows, Predicate<OutboxRow> condition) {
-    return named(rows.stream().filter(condition).map(OutboxRow::person).toList());
+    return named(rows.stream().filter(condition).map(ReferrerNoticeNotifier::recipient).toList());
   }
 
   private List<Person> named(Collection<PersonId> people) {

@@ -53,7 +53,13 @@ public record NoticeRecipients(
       Engine.recipients(caseFile, assessment, review, owner).stream()
           .filter(person -> !alreadyNotified.contains(person))
           .forEach(person -> (reached.contains(person) ? to : without).add(person));
-      others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, owner));
+      if (new ReferrerNoticeNotifier(context)
+          .address(caseFile, assessment, review, owner)
+          .isEmpty()) {
+        others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, owner));
+      } else if (!alreadyNotified.contains(PersonId.REFERRER)) {
+        to.add(PersonId.REFERRER);
+      }
     }
     return new NoticeRecipients(alreadyNotified, to, without, others.stream().distinct().toList());
   }
@@ -75,7 +81,7 @@ public record NoticeRecipients(
             .stream()
             .filter(row -> row.kind().equals(MailKind.NOTICE.code()))
             .filter(row -> places.contains(row.occurrence()))
-            .map(OutboxRow::person);
+            .map(ReferrerNoticeNotifier::recipient);
   }
 
   /**

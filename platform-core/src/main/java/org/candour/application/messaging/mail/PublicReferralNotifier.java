@@ -3,13 +3,13 @@ package org.candour.application.messaging.mail;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.validation.Authority;
 
 /**
  * Emails about a public referral. Nobody has verified the referrer's address, so they repeat
@@ -26,9 +26,21 @@ public record PublicReferralNotifier(MailEnqueuer context) {
    * to it.
    */
   public void received(String reference, PersonId owner) {
-    context.enqueue(
-        authority().businessUnitMembers(), MailKind.YOURS, journalId(), WAITING, reference);
+    context.enqueue(access().toTell(reference), MailKind.YOURS, journalId(), WAITING, reference);
     toReferrer(reference, owner, RECEIPT);
+  }
+
+  /** Tells someone of each referral that has become closed to the whole business unit. */
+  public void accessChanged() {
+    ReferralAccess access = access();
+    for (String reference : access.stranded()) {
+      context.enqueue(
+          access.toTell(reference), MailKind.YOURS, journalId(), WAITING, reference + "/closed");
+    }
+  }
+
+  private ReferralAccess access() {
+    return new ReferralAccess(context.partnership(), context.tx(), context.data(), context.now());
   }
 
   public void decided(String reference, PersonId by) {
@@ -73,10 +85,18 @@ public record PublicReferralNotifier(MailEnqueuer context) {
     return about.equals(WAITING);
   }
 
-  /** Empty if nothing waits any more, or the recipient has left the business unit. */
+  /** Empty if nothing waits for the recipient any more. */
   Optional<MailItem> renderTask(OutboxRow row) {
-    if (!authority().isBusinessUnit(row.person())
-        || referrals().inState(context.partnership(), PublicReferralRow.State.WAITING).isEmpty()) {
+    ReferralAccess.Tasks tasks = access().tasksOf(row.person());
+    if (tasks.needsColleague() || !tasks.toRead().isEmpty()) {
+      return Optional.of(
+          MailItem.of(
+              MailKind.YOURS,
+              "Action needed: No one in the business unit can open a referral",
+              "Everyone in the business unit has a conflict of interest in a referral. Another person must be added to the business unit to decide it. Its deadlines are running.",
+              MailItem.Link.to("See what to do")));
+    }
+    if (tasks.toDecide().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -134,10 +154,6 @@ public record PublicReferralNotifier(MailEnqueuer context) {
 
   private PublicReferralRepository referrals() {
     return context.tx().repository(PublicReferralRepository.class);
-  }
-
-  private Authority authority() {
-    return Authority.at(context.now(), context.data().history(), context.data().appointments());
   }
 
   private String journalId() {

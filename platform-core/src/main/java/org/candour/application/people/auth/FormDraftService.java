@@ -11,6 +11,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingItemRow;
+import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.notes.FormDraftRepository;
 import org.candour.application.common.store.notes.FormDraftRow;
 import org.candour.domain.journal.RetentionEvent;
@@ -217,5 +218,47 @@ public record FormDraftService(QueryRunner queries) {
         content.address(),
         content.title(),
         content.fields());
+  }
+
+  /** Notes that a form was saved, so that everyone's drafts of it are known to be older. */
+  public void markSaved(TenantUser user, String form) {
+    queries.read(
+        user,
+        request -> {
+          repository(request)
+              .markSaved(
+                  request.partnership(),
+                  request.person(),
+                  form,
+                  request.now(),
+                  request.now().plus(RETENTION));
+          return true;
+        });
+  }
+
+  /**
+   * Whether a draft was typed after the last save of its form, and the last entry in its journals.
+   *
+   * @param form the start of the id of every draft of the form
+   */
+  public boolean isNewest(TenantUser user, String form, String id) {
+    return queries
+        .read(
+            user,
+            request ->
+                rows(request).stream()
+                    .filter(row -> row.id().equals(id))
+                    .anyMatch(row -> changes(request, form, row).allMatch(row.savedAt()::isAfter)))
+        .orElse(false);
+  }
+
+  private static Stream<Instant> changes(RequestContext request, String form, FormDraftRow draft) {
+    return Stream.concat(
+        repository(request).savesOf(request.partnership(), form).stream(),
+        draft.subjects().stream()
+            .flatMap(
+                subject ->
+                    request.tx().journals().newest(request.partnership(), subject, 1, 0).stream())
+            .map(StoredEntry::recorded));
   }
 }

@@ -42,7 +42,7 @@ record SandboxCast(Framework framework) {
   private List<Role> holders(Post post) {
     List<String> agencies =
         post.inEvery()
-            ? framework.policyAgencies().stream().map(Agency::id).toList()
+            ? framework.localAgencies().stream().map(Agency::id).toList()
             : List.of(post.agency().orElseGet(this::defaultAgency));
     return agencies.stream()
         .map(

@@ -75,7 +75,10 @@ final class LostPeriodRecorder {
                     .map(JournalEntry::event)),
             references(logged.stream().map(line -> line.protection().event())))
         .forEach((year, count) -> periods.skipReferences(partnership, year, count));
-    lostByJournal(logged, kept).forEach((subject, lost) -> repeat(subject, inForce(lost)));
+    // Cases come first, so that a conflict is matched to a referral before its names are erased.
+    lostByJournal(logged, kept).entrySet().stream()
+        .sorted(Comparator.comparing(lost -> lost.getKey().equals(Ids.ofPartnership(partnership))))
+        .forEach(lost -> repeat(lost.getKey(), inForce(lost.getValue())));
     erasures.forEach(this::listErasures);
     periods.add(partnership, period, items);
   }

@@ -9,11 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.application.common.journal.Protection;
+import org.candour.application.common.referral.ReferralMatcher;
+import org.candour.application.common.referral.ReferralRedaction;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.LostPeriod;
 import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.application.people.PartnershipJournal;
@@ -102,8 +106,12 @@ final class ProtectionRepeater {
       withdraw(withdrawal);
     } else if (event instanceof PublicReferralHandled referral) {
       handleReferral(referral);
+    } else if (event instanceof PublicReferralEvent.ReferralConflictRecorded conflict) {
+      closeReferral(conflict);
     } else if (event instanceof ProgramTold webhook) {
       endWebhook(webhook.callback());
+    } else if (event instanceof PublicReferralEvent.PublicReferralRedacted redaction) {
+      redactReferral(redaction);
     } else if (!hasTarget(event)) {
       listCase(LostPeriod.Kind.PROTECTION_TO_REPEAT);
     } else if (event instanceof ReturnRestricted restriction) {
@@ -246,6 +254,17 @@ final class ProtectionRepeater {
     }
   }
 
+  private void closeReferral(PublicReferralEvent.ReferralConflictRecorded lost) {
+    if (tx.repository(PublicReferralRepository.class)
+            .find(partnership, lost.reference())
+            .isPresent()
+        && entries.data().names().containsKey(lost.person().value())) {
+      tx.repository(ReferralAccessRepository.class)
+          .setConflict(partnership, lost.reference(), lost.person(), true);
+      repeated.add(lost);
+    }
+  }
+
   private void endWebhook(String webhook) {
     WebhookRepository webhooks = tx.repository(WebhookRepository.class);
     for (WebhookRow row : webhooks.all(partnership)) {
@@ -256,12 +275,32 @@ final class ProtectionRepeater {
     }
   }
 
+  /** The log does not say which words went, so each answer is erased whole. */
+  private void redactReferral(PublicReferralEvent.PublicReferralRedacted lost) {
+    PublicReferralRepository referrals = tx.repository(PublicReferralRepository.class);
+    referrals
+        .content(partnership, lost.reference())
+        .ifPresent(
+            content -> {
+              new ReferralRedaction(
+                      content,
+                      answer ->
+                          lost.places().contains(answer.place())
+                              ? new Value.Erased()
+                              : answer.value())
+                  .save(referrals, partnership, lost.reference());
+              repeated.add(lost);
+            });
+  }
+
   private void reproject() {
     if (subject.kind() == JournalSubject.Kind.PARTNERSHIP) {
       people().reproject(before);
     } else if (subject.kind() == JournalSubject.Kind.CASE) {
       PartnershipData.StoredJournal after = entries.data().journal(subject, id);
       entries.reproject(id, after);
+      new ReferralMatcher(new ReferralSource(partnership, tx, entries.data(), entries.now()))
+          .matchCase(id);
       if (RetentionStatus.hold(after.entries()).isPresent()) {
         tx.cases().updateRetention(partnership, id, true, has(RetentionEnded.class, ended -> true));
       }

@@ -1,5 +1,6 @@
 package org.candour.application.records.copies;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttachedFile;
@@ -35,6 +37,7 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.EventTraits;
+import org.candour.engine.family.Family;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
@@ -53,6 +56,7 @@ public final class Copies {
   private final List<JournalEntry> ownJournal;
   private final ErasedWords words;
   private final Set<String> lostTexts;
+  private Optional<ReferralCopies> referrals = Optional.empty();
   private final Map<String, JournalCopies> journals = new LinkedHashMap<>();
   private final List<SurveyComment> comments = new ArrayList<>();
   private final List<PastReview> pastReviews = new ArrayList<>();
@@ -125,6 +129,22 @@ public final class Copies {
         addPastReview(review, text -> words.inOwnText(journal.get(0).event(), text));
       }
     }
+  }
+
+  /**
+   * Extends the plan to waiting and declined referrals. The disposal of a case does not, because
+   * they have a retention period of their own.
+   */
+  public Copies includingReferrals() {
+    if (words.hasFullNames()) {
+      Facts facts = request.data().cases().load(row, request.now()).assessment().facts();
+      Family family =
+          Family.of(ownJournal, Instant.MAX).withFacts(facts, request.caller().framework());
+      var found = new ReferralCopies(request, fileTexts, words, words.peopleIn(family));
+      listed.addAll(found.listed());
+      referrals = Optional.of(found);
+    }
+    return this;
   }
 
   private Value inOwnRecord(JournalEvent event, Erasure answer, Value value) {
@@ -351,6 +371,7 @@ public final class Copies {
 
   public void erase() {
     drafts(List.of()).apply();
+    referrals.ifPresent(ReferralCopies::erase);
     journals.forEach((id, copies) -> copies.erase(request, id));
     comments.forEach(comment -> comment.erase(request));
     history().save(request.partnership(), pastReviews);

@@ -16,6 +16,8 @@ public record Copy(String label, Fate fate) {
     /** Kept until its publication is withdrawn. */
     PUBLISHED,
     /** An uploaded file cannot be redacted, so it is erased only if it is selected. */
-    UPLOADED
+    UPLOADED,
+    /** Kept for the reason that its label gives. */
+    KEPT
   }
 }

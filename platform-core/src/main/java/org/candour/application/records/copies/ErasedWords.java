@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
@@ -18,20 +19,27 @@ import org.candour.application.common.identifiers.PersonName;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Referrer;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
-import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.matching.WordIndex;
+import org.candour.engine.referrals.ReferredPerson;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -45,18 +53,24 @@ final class ErasedWords {
   private final CaseLoader cases;
   private final List<List<String>> colleagues;
   private final CaseRow row;
+  private final FrameworkHistory policies;
   private final Meanings meanings;
   private final CaseIdentifiers before;
   private final CaseIdentifiers after;
   private final RestrictedWords restricted;
 
-  /** A redacted copy leaves out a note that repeats a warning only while the warning exists. */
-  private final RestrictedWords warnings;
+  private final SafetyWords warnings;
+
+  /** The names that the case loses, apart from those of its referrers. */
+  private final CaseIdentifiers lostNames = CaseIdentifiers.none();
 
   private final IdentifierSearch searchBefore;
   private final IdentifierSearch searchAfter;
   private final Map<String, Class<?>> quotable = new HashMap<>();
   private final Set<Map.Entry<String, Value>> facts = new HashSet<>();
+  private final Set<Detail> details = new HashSet<>();
+
+  private record Detail(String member, String field, Value value) {}
 
   ErasedWords(
       PartnershipData data,
@@ -70,45 +84,51 @@ final class ErasedWords {
             .filter(name -> name.size() > 1)
             .toList();
     this.row = row;
+    this.policies = data.history();
     this.meanings = data.history().meanings();
     List<JournalEntry> gone = journal.stream().map(entry -> only(entry, erased::contains)).toList();
     List<JournalEntry> left =
         journal.stream().map(entry -> only(entry, value -> !erased.contains(value))).toList();
     before =
         cases
-            .identifiersIn(row, journal)
+            .identifiersIn(row, withoutNotes(journal, erased))
             .ofPeople(row.reference())
             .restricting(RestrictedWords.NONE);
     after =
         cases
-            .identifiersIn(row, left)
+            .identifiersIn(row, withoutNotes(left, Set.of()))
             .ofPeople(row.reference())
-            .withoutNames(cases.identifiersIn(row, gone))
+            .withoutNames(cases.identifiersIn(row, withoutNotes(gone, Set.of())))
             .restricting(RestrictedWords.NONE);
     Set<ProtectionEvent.AnswerKey> answers =
         erased.stream()
             .map(value -> new ProtectionEvent.AnswerKey(value.place(), value.field()))
             .collect(Collectors.toSet());
     restricted = RestrictedContent.in(journal).lostWith(answers::contains);
-    warnings = RestrictedWords.of(warningsIn(gone), List.of(new WordIndex(warningsIn(left))));
+    warnings = new SafetyWords(data.history(), journal, left);
+    lostNames.names().addAll(before.withoutNames(after).names());
+    // Someone who refers as part of their work has other referrals, about other families.
+    gone.stream()
+        .flatMap(entry -> Referrer.detail(entry.event().answers(), Referrer.NAME).stream())
+        .forEach(lostNames.names()::remove);
+    lostNames.names().removeIf(name -> PersonName.of(name).parts().size() < 2);
     searchBefore = new IdentifierSearch(before);
     searchAfter = new IdentifierSearch(after);
     gone.forEach(this::remember);
   }
 
-  private static String warningsIn(List<JournalEntry> entries) {
+  /**
+   * A referral that is stored as a note is redacted like any note, so it keeps no detail in the
+   * case.
+   */
+  private static List<JournalEntry> withoutNotes(
+      List<JournalEntry> entries, Set<ErasureEvent.Erasure> except) {
     return entries.stream()
-        .map(JournalEntry::event)
-        .filter(ContactEvent.ContactDetailsRecorded.class::isInstance)
-        .flatMap(event -> Stream.ofNullable(event.answers().get(ContactFields.SAFETY_WARNING)))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(Value::displayText)
-        .collect(Collectors.joining("\n"));
-  }
-
-  private String withoutWarnings(String text) {
-    return warnings.replaceIn(text, passage -> Value.Erased.MARKER);
+        .filter(
+            entry ->
+                !(entry.event() instanceof NoteEvent)
+                    || except.stream().anyMatch(value -> value.place() == entry.sequence()))
+        .toList();
   }
 
   /** Returns the entry with only those of its personal values. */
@@ -129,6 +149,9 @@ final class ErasedWords {
                 if (value.open() instanceof Value.Text text
                     && text.text().strip().length() >= SHORTEST_QUOTATION) {
                   quotable.put(text.text().strip(), gone.event().getClass());
+                }
+                if (gone.event() instanceof FamilyEvent family) {
+                  details.add(new Detail(family.member(), field, value.open()));
                 }
                 if (gone.event() instanceof ReviewEvent.FactsRecorded
                     && meanings.of(field).identifiesSubject()) {
@@ -152,13 +175,73 @@ final class ErasedWords {
         .distinct();
   }
 
+  boolean hasFullNames() {
+    return !lostNames.names().isEmpty();
+  }
+
+  /** Returns whose full names are erased, with any date of birth that this family gives them. */
+  List<CaseSubject> peopleIn(Family family) {
+    return lostNames.names().stream()
+        .map(
+            name ->
+                new CaseSubject(
+                    List.of(name),
+                    family.members().stream()
+                        .map(FamilyMember::identity)
+                        .filter(person -> person.names().contains(name))
+                        .findFirst()
+                        .flatMap(CaseSubject::born)))
+        .toList();
+  }
+
+  boolean hasFullName(String text, CaseIdentifiers others) {
+    IndexedText indexed = new IndexedText(text);
+    return new DistinctiveSearch(lostNames)
+        .in(indexed).stream()
+            .anyMatch(
+                hit ->
+                    new DistinctiveSearch(others)
+                        .in(indexed).stream().noneMatch(kept -> kept.covers(hit)));
+  }
+
+  /**
+   * Redacts a referral that names an erased person, by its own details as well as the case's.
+   *
+   * @param left its entries without that person's own answers
+   * @param others the names of the rest of its family
+   */
+  UnaryOperator<String> inReferral(
+      List<JournalEntry> sent, List<JournalEntry> left, CaseIdentifiers others) {
+    CaseIdentifiers rest = cases.identifiersIn("", left).ofPeople("");
+    rest.names().removeIf(name -> hasFullName(name, others));
+    var all = new IdentifierSearch(cases.identifiersIn("", sent).ofPeople(""));
+    var kept = new IdentifierSearch(rest);
+    var ownWarnings = new SafetyWords(policies, sent, left);
+    return text ->
+        withoutDetails(
+            ownWarnings.removeFrom(text),
+            false,
+            List.of(searchBefore, all),
+            List.of(searchAfter, kept));
+  }
+
   boolean isInOwnText(JournalEvent event, String text) {
     return !inOwnText(event, text).equals(text);
   }
 
-  /** Whether an answer records an erased detail of the subject again. */
+  /** Whether an answer records an erased detail of the same person again. */
   boolean isRepeatedBy(JournalEvent event, String field, Value value) {
-    return event instanceof ReviewEvent.FactsRecorded && facts.contains(Map.entry(field, value));
+    if (event instanceof FurtherReferralEvent.PersonReferred person) {
+      return details.contains(new Detail(person.personId(), field, value));
+    }
+    boolean ofSubject =
+        event instanceof ReviewEvent.FactsRecorded
+            || (event instanceof FurtherReferralEvent.FactsReferred referred
+                && referred
+                    .member()
+                    .map(ReferredPerson.idAt(0)::equals)
+                    .orElse(referred.position() == 0));
+    return ofSubject && facts.contains(Map.entry(field, value));
   }
 
   /**
@@ -170,7 +253,7 @@ final class ErasedWords {
         traits.mayQuote() || traits.reach().leavesCase()
             ? withoutQuotations(text, event.getClass())
             : text;
-    rest = withoutWarnings(rest);
+    rest = warnings.removeFrom(rest);
     return hasDetails() ? withoutDetails(rest, traits.reach().leavesCase()) : rest;
   }
 
@@ -183,7 +266,7 @@ final class ErasedWords {
 
   /** Redacts unsent work on this case. */
   String inDraft(String text) {
-    String rest = withoutWarnings(withoutRestricted(text));
+    String rest = warnings.removeFrom(withoutRestricted(text));
     return hasDetails() ? withoutDetails(rest, false) : rest;
   }
 
@@ -196,14 +279,20 @@ final class ErasedWords {
   }
 
   private String withoutDetails(String text, boolean misspeltToo) {
+    return withoutDetails(text, misspeltToo, List.of(searchBefore), List.of(searchAfter));
+  }
+
+  private String withoutDetails(
+      String text, boolean misspeltToo, List<IdentifierSearch> all, List<IdentifierSearch> kept) {
     IndexedText indexed = new IndexedText(text);
     return replace(
         text,
-        searchBefore.in(indexed).stream()
+        all.stream()
+            .flatMap(search -> search.in(indexed).stream())
             .filter(hit -> !isPartOfColleaguesName(hit, text))
             .filter(hit -> hit.kind() != IdentifierKind.SIMILAR_NAME || misspeltToo)
             .toList(),
-        searchAfter.in(indexed));
+        kept.stream().flatMap(search -> search.in(indexed).stream()).toList());
   }
 
   /**

@@ -15,6 +15,7 @@ import org.candour.domain.journal.JournalEntry;
  *
  * @param packFiles generated pack files that are deleted, and rebuilt on request
  * @param savedForms forms saved after a session ended; they are encrypted, so all are deleted
+ * @param otherAreas the areas that may hold their own copy, and should be told
  */
 public record ErasureImpact(
     Drafts draftReturns,
@@ -23,7 +24,8 @@ public record ErasureImpact(
     Drafts formDrafts,
     int packFiles,
     int savedForms,
-    List<Copy> copies) {
+    List<Copy> copies,
+    List<String> otherAreas) {
 
   public ErasureImpact with(List<Copy> more) {
     return new ErasureImpact(
@@ -33,17 +35,23 @@ public record ErasureImpact(
         formDrafts,
         packFiles,
         savedForms,
-        Stream.concat(copies.stream(), more.stream()).toList());
+        Stream.concat(copies.stream(), more.stream()).toList(),
+        otherAreas);
   }
 
   /** How many drafts of one kind are deleted, lose the erased text, or are left unchanged. */
   public record Drafts(int deleted, int redacted, int kept) {}
 
   /** The impact of erasing single values. */
-  static ErasureImpact ofValues(RequestContext request, String subject, DraftRedaction redaction) {
+  static ErasureImpact ofValues(
+      RequestContext request,
+      String subject,
+      List<JournalEntry> journal,
+      DraftRedaction redaction) {
     return of(
         request,
         subject,
+        journal,
         kind ->
             new Drafts(
                 0, redaction.changed(kind), redaction.total(kind) - redaction.changed(kind)));
@@ -54,11 +62,14 @@ public record ErasureImpact(
       RequestContext request, String subject, List<JournalEntry> journal) {
     DraftRedaction drafts =
         new DraftRedaction(request.partnership(), request.tx(), subject, journal, List.of());
-    return of(request, subject, kind -> new Drafts(drafts.total(kind), 0, 0));
+    return of(request, subject, journal, kind -> new Drafts(drafts.total(kind), 0, 0));
   }
 
   private static ErasureImpact of(
-      RequestContext request, String subject, Function<DraftRedaction.Kind, Drafts> count) {
+      RequestContext request,
+      String subject,
+      List<JournalEntry> journal,
+      Function<DraftRedaction.Kind, Drafts> count) {
     ErasureRepository repository = request.tx().repository(ErasureRepository.class);
     return new ErasureImpact(
         count.apply(DraftRedaction.Kind.DRAFT_RETURN),
@@ -67,6 +78,7 @@ public record ErasureImpact(
         count.apply(DraftRedaction.Kind.FORM_DRAFT),
         repository.countPackFiles(request.partnership(), subject),
         repository.countSavedForms(request.partnership(), request.now()),
-        List.of());
+        List.of(),
+        OtherAreas.in(request, journal));
   }
 }

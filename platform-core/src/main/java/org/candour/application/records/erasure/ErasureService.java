@@ -75,13 +75,14 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
             .tx()
             .cases()
             .byId(request.partnership(), inventory.subject())
-            .map(row -> new Copies(request, runner.fileTexts(), row, inventory.journal(), values));
+            .map(row -> new Copies(request, runner.fileTexts(), row, inventory.journal(), values))
+            .map(Copies::includingReferrals);
     DraftRedaction redaction =
         copies
             .map(found -> found.drafts(values))
             .orElseGet(() -> redaction(request, inventory, values));
     redaction.exclude(erasedDrafts);
-    return ErasureImpact.ofValues(request, inventory.subject(), redaction)
+    return ErasureImpact.ofValues(request, inventory.subject(), inventory.journal(), redaction)
         .with(copies.map(Copies::listed).orElse(List.of()));
   }
 

@@ -4,7 +4,9 @@ import java.util.Optional;
 import org.candour.domain.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies a record with a retention period: a case, a meeting or a person's details. */
+/**
+ * Identifies a record with a retention period: a case, a referral, a meeting or a person's details.
+ */
 public sealed interface RetainedRecordId {
   /** Returns the identifier that commands use for this record. */
   String subject();
@@ -29,6 +31,9 @@ public sealed interface RetainedRecordId {
       return person.value();
     }
   }
+
+  /** A public referral that no case has. It is held and erased through the inbox. */
+  record Referral(String subject) implements RetainedRecordId {}
 
   record Meeting(String body, String meeting) implements RetainedRecordId {
     @Override

@@ -5,11 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.referral.ReferralRetention;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.records.retention.RetentionView.Row;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.tenancy.PersonId;
@@ -50,6 +53,7 @@ record RetentionListBuilder(RetentionQueries records) {
         .distinct()
         .forEach(body -> collectMeetings(body, past, held));
     collectPeople(past, held);
+    collectReferrals(past, held);
     past.sort(Comparator.comparing(row -> row.until().orElseThrow()));
     return new RetentionView.Listed(
         !records.retention().equals(RetentionRules.notSet()),
@@ -103,6 +107,27 @@ record RetentionListBuilder(RetentionQueries records) {
   private RetentionStatus status(StoredCase storedCase) {
     Assessment assessment = Engine.assess(storedCase.caseFile(), request().now(), request().now());
     return RetentionStatus.of(storedCase.caseFile().journal(), assessment, records.retention());
+  }
+
+  private void collectReferrals(List<Row> past, List<Row> held) {
+    for (PublicReferralRow referral :
+        ReferralAccess.of(request())
+            .readableBy(
+                request().person(),
+                PublicReferralRow.State.WAITING,
+                PublicReferralRow.State.DECLINED)) {
+      RetentionStatus status = new ReferralRetention(request()).status(referral);
+      Row row =
+          Row.of(
+              new RetainedRecordId.Referral(referral.reference()),
+              "Referral " + referral.reference(),
+              status);
+      if (status.hold().isPresent()) {
+        held.add(row);
+      } else if (status.isExpired(records.today())) {
+        past.add(row);
+      }
+    }
   }
 
   private void collectPeople(List<Row> past, List<Row> held) {

@@ -54,7 +54,9 @@ public record RetentionView(
           recordId,
           title,
           retentionStatus.until(),
-          retentionStatus.explanation(),
+          recordId instanceof RetainedRecordId.Referral
+              ? retentionStatus.explanationForReferral()
+              : retentionStatus.explanation(),
           retentionStatus.keptFor().map(RetentionRules.RetentionPeriod::rule),
           retentionStatus.hold().map(entry -> entry.metadata().happened().day()),
           retentionStatus.erased());

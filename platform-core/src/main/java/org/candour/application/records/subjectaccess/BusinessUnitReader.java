@@ -64,7 +64,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
   }
 
   List<HeldRecord> people() {
-    return RecordLoader.ofPeople(
+    return RoleHolderRecords.ofPeople(
         new AuditTrailService(queries).ofPartnership(user).orElseThrow(NoAccessException::new));
   }
 
@@ -79,7 +79,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
           case CASE -> loadCase(id, stage);
           case MEETING -> loadMeeting(id);
           case REFERRAL ->
-              read(request -> PublicReferralRecords.load(request, id.key()))
+              read(request -> new RecordLoader(request).ofReferral(id.key()))
                   .orElseThrow(NoAccessException::new);
           case HISTORY ->
               read(request -> new VisibleHistory(request).find(id.key()))
@@ -124,7 +124,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
                 .tx()
                 .meetings()
                 .find(request.partnership(), id.body(), id.meeting())
-                .map(row -> RecordLoader.ofMeeting(MeetingContent.load(request, row))))
+                .map(row -> MeetingSections.ofMeeting(MeetingContent.load(request, row))))
         .orElseThrow(NoAccessException::new);
   }
 

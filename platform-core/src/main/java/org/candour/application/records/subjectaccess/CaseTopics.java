@@ -18,9 +18,12 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -32,6 +35,7 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.referrals.ReferralNote;
 import org.candour.engine.validation.Journal;
 
 /** Says whose each entry and answer of a case is, and which are warnings or restricted. */
@@ -41,6 +45,7 @@ final class CaseTopics {
   private final Map<Long, JournalEvent> unrestricted = new HashMap<>();
   private final Map<String, RecordedPerson> people = new LinkedHashMap<>();
   private final Set<String> policyQuestions = new HashSet<>();
+  private final Set<EntryMetadata> referralNotes = new HashSet<>();
   private final boolean hasWarnings;
 
   CaseTopics(CaseView view) {
@@ -60,6 +65,8 @@ final class CaseTopics {
             Family.includingRemoved(view.history()).members().stream())
         .forEach(member -> people.computeIfAbsent(member.id(), id -> familyMember(member)));
     view.history().forEach(this::addPerson);
+    ReferralNote.in(Journal.of(view.history()).known(), view.frameworks().versions())
+        .forEach(note -> referralNotes.add(note.entry().entry().metadata()));
   }
 
   private RecordedPerson familyMember(FamilyMember member) {
@@ -80,7 +87,8 @@ final class CaseTopics {
 
   private void addPerson(JournalEntry entry) {
     JournalEvent event = entry.event();
-    if (event instanceof ReviewEvent.ReviewOpened
+    if ((event instanceof ReviewEvent.ReviewOpened
+            || event instanceof FurtherReferralEvent.ReferralAdded)
         && Referrer.FIELDS.stream().anyMatch(field -> event.answers().containsKey(field.id()))) {
       addPerson(referrerId(entry), entry, Referrer.NAME, "referrer");
     }
@@ -89,6 +97,13 @@ final class CaseTopics {
             id -> {
               if (event instanceof CommissionEvent) {
                 addPerson(id, entry, CommissionEvent.NAME, "candidate");
+              } else if (event instanceof FurtherReferralEvent.AboutPerson person) {
+                people.putIfAbsent(
+                    id,
+                    new RecordedPerson(
+                        id,
+                        view.referrals().identityOf(person),
+                        "person named in entry " + entry.sequence()));
               } else if (event instanceof AuditEvent) {
                 addPerson(id, entry, AuditFields.NAME, "audit subject");
               } else {
@@ -116,16 +131,19 @@ final class CaseTopics {
 
   private Optional<String> personId(JournalEntry entry) {
     JournalEvent event = entry.event();
+    if (event instanceof FurtherReferralEvent.AboutPerson person) {
+      return Optional.of(view.referrals().whoIs(person, view.family()));
+    }
     if (event instanceof CommissionEvent.CandidateRecorded) {
       return Optional.of("candidate-" + entry.sequence());
     }
     String audited =
-        RecordLoader.auditSubjectId(
+        EntryPeople.auditSubjectId(
             event instanceof AuditEvent.AuditConcernUpdated update
                 ? entries.getOrDefault(update.concern(), entry).event()
                 : event);
     return audited.equals(AuditSubject.SELF)
-        ? Optional.of(RecordLoader.personIn(event)).filter(id -> !id.isEmpty())
+        ? Optional.of(EntryPeople.personIn(event)).filter(id -> !id.isEmpty())
         : Optional.of("audit-" + audited);
   }
 
@@ -144,6 +162,9 @@ final class CaseTopics {
       fields.stream()
           .filter(field -> field.id().equals(correction.field()))
           .forEach(field -> ofAnswer(original, field).ifPresent(topics::add));
+    }
+    if (original.event() instanceof NoteEvent && referralNotes.contains(original.metadata())) {
+      topics.add(Topic.unattributed("referral-note", "Referral stored as a note"));
     }
     if (original.event() instanceof ReturnEvent.ReturnRestricted
         || isRestrictedFile(original.sequence())) {
@@ -175,8 +196,9 @@ final class CaseTopics {
     if (event instanceof CorrectionEvent.Corrected && !original(entry).equals(entry)) {
       return Optional.empty();
     }
-    if (event instanceof FamilyEvent.SubjectRecorded recorded) {
-      return ofQuestion(field, Optional.ofNullable(people.get(recorded.member())), true, where);
+    if (event instanceof FamilyEvent.SubjectRecorded
+        || event instanceof FurtherReferralEvent.FactsReferred) {
+      return ofQuestion(field, personId(entry).map(people::get), true, where);
     }
     if (personId(entry).isPresent()) {
       return QuestionTopics.isWarning(field)
@@ -211,7 +233,9 @@ final class CaseTopics {
             .findFirst()
             .map(member -> people.get(member.id()));
     boolean atReferral =
-        event instanceof ReviewEvent.ReviewOpened || event instanceof ReviewEvent.FactsRecorded;
+        event instanceof ReviewEvent.ReviewOpened
+            || event instanceof ReviewEvent.FactsRecorded
+            || event instanceof FurtherReferralEvent;
     return ofQuestion(field, subject, atReferral, where);
   }
 

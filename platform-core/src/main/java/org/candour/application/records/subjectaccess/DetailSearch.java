@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.identifiers.ContactPatterns;
 import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
@@ -25,9 +26,6 @@ final class DetailSearch {
   private static final int FEWEST_WORDS = 3;
 
   static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+|\\R");
-  private static final Pattern EMAIL = Pattern.compile("[\\w.+'-]{1,64}@[\\w.-]{3,200}");
-  private static final Pattern TELEPHONE =
-      Pattern.compile("(?<!\\d)(?:\\+44[ (]{0,2}0?|0)((?:[ ()-]{0,2}\\d){9,10})");
   private static final Pattern ADDRESS =
       Pattern.compile(
           "\\b\\d{1,4}[a-z]?(?: \\p{Lu}[\\p{L}’'-]{1,30}){2,4}|\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b");
@@ -52,10 +50,6 @@ final class DetailSearch {
         .forEach(words -> phrases.remove(String.join("", words)));
     sought.forEach(detail -> add(detail, found));
     identifiers = new IdentifierSearch(found);
-  }
-
-  static boolean isContactDetail(String text) {
-    return EMAIL.matcher(text).matches() || TELEPHONE.matcher(text).matches();
   }
 
   static Stream<List<String>> sentences(RecordedDetail detail) {
@@ -89,11 +83,8 @@ final class DetailSearch {
       return;
     }
     String text = answer.text();
-    EMAIL.matcher(text).results().forEach(email -> addPhrase(words(email.group())));
-    TELEPHONE
-        .matcher(text)
-        .results()
-        .map(number -> number.group(1).replaceAll("\\D", ""))
+    ContactPatterns.emailsIn(text).forEach(email -> addPhrase(words(email)));
+    ContactPatterns.numbersIn(text)
         .forEach(digits -> Stream.of("0", "44").forEach(code -> addPhrase(List.of(code, digits))));
     ADDRESS.matcher(text).results().forEach(address -> found.addresses().add(address.group()));
     if (meaning.locatesSubject() || meaning == Meaning.ADDRESS) {

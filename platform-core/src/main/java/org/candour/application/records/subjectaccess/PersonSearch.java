@@ -13,6 +13,7 @@ import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.VisibleHistory;
+import org.candour.application.common.search.SearchableText;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
@@ -26,7 +27,6 @@ import org.candour.application.work.search.Batches;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.application.work.search.SearchRepository;
-import org.candour.application.work.search.SearchableText;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.text.NameComparator;
@@ -52,7 +52,7 @@ record PersonSearch(
     for (MeetingRow row :
         reader.read(request -> new SearchCandidates(request).meetings(query::matches, inFiles))) {
       MeetingContent meeting = reader.read(request -> MeetingContent.load(request, row));
-      result(RecordLoader.ofMeeting(meeting)).ifPresent(meetings::add);
+      result(MeetingSections.ofMeeting(meeting)).ifPresent(meetings::add);
       meeting.partsMatching(query::matches).stream()
           .flatMap(part -> meeting.caseOf(part).stream())
           .distinct()
@@ -64,9 +64,10 @@ record PersonSearch(
     reader
         .read(request -> new VisibleHistory(request).all())
         .forEach(review -> result(PastReviewRecords.of(review)).ifPresent(all::add));
-    for (PublicReferralRow row : reader.read(PublicReferralRecords::held)) {
+    for (PublicReferralRow row :
+        reader.read(request -> new SearchCandidates(request).referrals())) {
       reader
-          .read(request -> PublicReferralRecords.load(request, row.reference()))
+          .read(request -> new RecordLoader(request).ofReferral(row.reference()))
           .flatMap(this::result)
           .ifPresent(all::add);
     }

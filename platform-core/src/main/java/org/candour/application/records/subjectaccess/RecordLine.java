@@ -3,6 +3,7 @@ package org.candour.application.records.subjectaccess;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.common.identifiers.ContactPatterns;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
@@ -27,9 +28,9 @@ record RecordLine(
     boolean identifying =
         (field.kind() != FieldKind.NARRATIVE
                 && (meaning.identifiesSubject() || meaning == Meaning.ADDRESS))
-            || DetailSearch.isContactDetail(value.displayText());
+            || ContactPatterns.isContactDetail(value.displayText());
     return new RecordLine(
-        RecordLoader.passage(field, value),
+        EntryPassages.passage(field, value),
         topics,
         Optional.empty(),
         identifying && !topics.isEmpty());

@@ -14,7 +14,7 @@ record RecordedDetail(List<Topic> topics, Meaning meaning, Value value) {
     if (!(value.open() instanceof Value.Rows table)) {
       return Stream.of(new RecordedDetail(topics, QuestionTopics.meaningOf(field), value.open()));
     }
-    return RecordLoader.columns(field, table).stream()
+    return EntryPassages.columns(field, table).stream()
         .flatMap(
             column ->
                 table.rows().stream()

@@ -140,6 +140,9 @@ public record ReviewLog(
     if (!figures.fullReviews().isStatutoryOrDiscretionary(review)) {
       return "No";
     }
+    if (figures.isCountedJointly(review)) {
+      return "Part of a joint review";
+    }
     Month yearBegins = figures.period().start().getMonth();
     return FullReviews.concluded(review)
         .map(

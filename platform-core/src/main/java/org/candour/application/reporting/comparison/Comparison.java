@@ -72,9 +72,19 @@ public record Comparison(
                 each ->
                     !Figures.yearOf(each.caller().framework(), years.last().first())
                         .equals(years.last()),
-                "The reporting year begins in a different month in "))
+                "The reporting year begins in a different month in "),
+            ledElsewhere())
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private Optional<String> ledElsewhere() {
+    return partnerships.stream()
+        .flatMap(
+            each ->
+                each.figures().ledElsewhere().stream()
+                    .map(work -> "The referrals of " + each.name() + " leave out " + work + "."))
+        .reduce((first, next) -> first + " " + next);
   }
 
   private Optional<String> note(Predicate<PartnershipFigures> applies, String start) {

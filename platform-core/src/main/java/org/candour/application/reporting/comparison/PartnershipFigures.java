@@ -22,6 +22,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
+import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -115,7 +116,7 @@ public record PartnershipFigures(
   public boolean canList(ReviewSummary review) {
     return summaries.canSee(review)
         || (caller.scrutineer()
-            && review.kind() == ReviewSummary.Kind.REVIEW
+            && review.isInCase()
             && summaries.access(review) != ReviewSummaries.Access.CONFLICT);
   }
 
@@ -158,7 +159,10 @@ public record PartnershipFigures(
   }
 
   private static String category(Set<String> concepts) {
-    return concepts.stream().min(Comparator.naturalOrder()).orElse("");
+    return concepts.stream()
+        .filter(concept -> !concept.equals(ReviewConcepts.JOINT))
+        .min(Comparator.naturalOrder())
+        .orElse("");
   }
 
   static String outcomeLabel(String category) {

@@ -3,6 +3,7 @@ package org.candour.application.reporting.figures;
 import java.time.LocalDate;
 import java.time.Month;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
@@ -73,6 +75,12 @@ public record Figures(
       case REVIEWS_UNDER_WAY -> full().atEnd(FullReviews::isUnderWay);
       case REVIEWS_CONCLUDED -> full().dated(FullReviews::concluded);
       case REVIEWS_PUBLISHED -> full().dated(ReviewSummary::published);
+      case PASSED_ON -> passedOn();
+      case CONTRIBUTIONS ->
+          CountedRow.dated(
+              only(ReviewSummary::isContribution).records,
+              period,
+              review -> Optional.of(review.received()));
       case DEADLINE_MISSED -> arising(Concern.LATE);
       case DEADLINE_OVERDUE -> outstanding(Concern.OVERDUE);
       case INQUORATE -> arising(Concern.INQUORATE);
@@ -146,8 +154,42 @@ public record Figures(
     return records.stream().filter(ReviewSummary::countsAsReview).toList();
   }
 
+  /** Lists the work that other areas lead, such as "1 case passed to another area", if any. */
+  public Optional<String> ledElsewhere() {
+    List<String> parts = new ArrayList<>();
+    int passed = count(Measure.PASSED_ON);
+    int contributions = count(Measure.CONTRIBUTIONS);
+    if (passed > 0) {
+      parts.add(Plural.count(passed, "case") + " passed to another area");
+    }
+    if (contributions > 0) {
+      parts.add(Plural.count(contributions, "review") + " led by another area");
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(parts));
+  }
+
+  /** A case is passed on once, however many reviews it has. */
+  private List<CountedRow> passedOn() {
+    Map<String, ReviewSummary> byCase = new LinkedHashMap<>();
+    records.stream()
+        .filter(review -> review.kind() == ReviewSummary.Kind.PASSED_ON)
+        .forEach(review -> byCase.putIfAbsent(review.subject(), review));
+    return CountedRow.dated(List.copyOf(byCase.values()), period, ReviewSummary::ended);
+  }
+
   private Figures full() {
-    return only(fullReviews::isStatutoryOrDiscretionary);
+    return only(
+        review -> fullReviews.isStatutoryOrDiscretionary(review) && !isCountedJointly(review));
+  }
+
+  /** A joint review counts under each of its types, but once where both are counted together. */
+  public boolean isCountedJointly(ReviewSummary review) {
+    return FullReviews.joinsAnother(review)
+        && records.stream()
+            .filter(
+                other ->
+                    other.subject().equals(review.subject()) && !FullReviews.joinsAnother(other))
+            .anyMatch(fullReviews::isStatutoryOrDiscretionary);
   }
 
   private Figures referrals() {

@@ -73,6 +73,14 @@ public record FullReviews(Framework framework) {
     return ReviewConcepts.FOLLOW_ON_TYPES.contains(review.concept());
   }
 
+  /** Whether it is carried out within another review of its case. */
+  static boolean joinsAnother(ReviewSummary review) {
+    return review
+        .decision()
+        .filter(made -> made.concepts().contains(ReviewConcepts.JOINT))
+        .isPresent();
+  }
+
   /** Returns the day of the decision to review. */
   public static LocalDate begun(ReviewSummary review) {
     return review

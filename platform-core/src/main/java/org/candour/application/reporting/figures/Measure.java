@@ -26,6 +26,12 @@ public enum Measure {
       "Reviews concluded",
       "A full review concludes when its report is signed off, so one that ended unfinished is not counted."),
   REVIEWS_PUBLISHED("Reviews published", "Full reviews count on the day that they were published."),
+  PASSED_ON(
+      "Passed to another area",
+      "Cases that another area agreed to lead in the period. They do not count as referrals."),
+  CONTRIBUTIONS(
+      "Reviews led by another area",
+      "Requests received in the period to contribute to another area’s review. They do not count as referrals."),
   DEADLINE_MISSED(
       "Deadlines missed",
       "Referrals with a deadline that passed in the period, for work that was then done late or not at all."),
@@ -76,6 +82,8 @@ public enum Measure {
           REVIEWS_UNDER_WAY,
           REVIEWS_CONCLUDED,
           REVIEWS_PUBLISHED,
+          PASSED_ON,
+          CONTRIBUTIONS,
           ACTIONS_COMPLETED,
           ACTIONS_OPEN,
           ACTIONS_OVERDUE,

@@ -17,8 +17,8 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
 
   ReportTable build() {
     List<Spending> all =
-        draft.figures(section).reviews().stream()
-            .filter(review -> !review.imported())
+        draft.figures(section).records().stream()
+            .filter(ReviewSummary::isInCase)
             .filter(
                 review ->
                     review

@@ -43,6 +43,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .count("Open at the end", open)
             .defining(Measure.REFERRALS, Measure.CLOSED);
     people(received).ifPresent(table::note);
+    Optional<String> elsewhere = figures.ledElsewhere();
     long carried =
         Stream.concat(closed.stream(), open.stream())
             .filter(row -> row.review().received().isBefore(draft.period.first()))
@@ -59,8 +60,9 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
                 : ". "
                     + Headlines.onDay(draft.asAt())
                     + Headlines.were(open.size(), "referral")
-                    + " still open"),
-        received.isEmpty() && closed.isEmpty() && open.isEmpty()
+                    + " still open")
+            + elsewhere.map(work -> ". This leaves out " + work).orElse(""),
+        elsewhere.isEmpty() && received.isEmpty() && closed.isEmpty() && open.isEmpty()
             ? Layout.OMITTED
             : Layout.SENTENCE);
   }

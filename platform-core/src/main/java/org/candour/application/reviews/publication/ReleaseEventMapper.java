@@ -14,6 +14,7 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -147,10 +148,14 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
   }
 
   private List<String> everyAgency() {
+    Framework framework = context.caller().framework();
     return Stream.concat(
-            context.caller().framework().policyAgencies().stream().map(Agency::id),
+            framework.localAgencies().stream().map(Agency::id),
             context.data().directory().all().stream()
                 .filter(organisation -> !organisation.archived())
+                .filter(
+                    organisation ->
+                        !framework.register().isOutsidePartnership(organisation.agency()))
                 .map(Organisation::id))
         .toList();
   }

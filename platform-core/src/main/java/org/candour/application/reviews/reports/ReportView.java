@@ -181,7 +181,7 @@ public record ReportView(
   }
 
   private boolean isWritable() {
-    return !caseView.caller().closed() && caseView.assessment().mistake().isEmpty();
+    return !caseView.caller().closed() && caseView.assessment().closure().isEmpty();
   }
 
   public PersonId reader() {

@@ -26,6 +26,7 @@ import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
 import org.candour.engine.text.FrameworkNames;
@@ -60,7 +61,13 @@ public final class ReviewRecord {
             .markIn(RestrictedContent.in(recorded).removeFrom(recorded));
     this.family =
         Family.of(journal, Instant.MAX).withFacts(view.assessment().facts(), view.framework());
-    this.answers = new ReviewAnswers(view.framework(), view.assessment().facts(), review, journal);
+    this.answers =
+        new ReviewAnswers(
+            view.framework(),
+            view.assessment().facts(),
+            review,
+            journal,
+            new CaseReferrals(journal, view.frameworks().versions()).of(review.review()));
   }
 
   /** Reads a review as it is now. */

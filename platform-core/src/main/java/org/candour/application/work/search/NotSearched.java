@@ -22,21 +22,20 @@ public final class NotSearched {
   /** By the ordinary search. */
   public static final List<String> BY_CASE_SEARCH =
       List.of(
-          "Cases, returns, minutes and files that you do not have access to",
+          "Cases, referrals, returns, minutes and files that you do not have access to",
           ATTACHMENTS,
           DRAFT_RETURNS,
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
           OTHER_BUSINESS,
           "Risks, audits, courses and other records that are not cases, and imported past reviews",
-          "Public referrals that are waiting or were declined",
           "The partnership’s list of people",
           "The words “the”, “case”, “no”, “number” and “re”, except in a name");
 
   /** By the search for a subject access request. */
   public static final List<String> BY_SUBJECT_ACCESS =
       List.of(
-          "Any case that is closed to the person searching by a conflict of interest, with its"
+          "Any case or referral that is closed to the person searching by a conflict of interest, with its"
               + " minutes and the files of meetings that discussed it",
           "Anything that the partnership’s policy withholds from the business unit",
           SCRUTINY_DRAFTS,

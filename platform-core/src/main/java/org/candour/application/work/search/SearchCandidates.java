@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.files.AttachmentSearch;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.search.SearchableText;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
@@ -19,6 +22,7 @@ import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
 import org.candour.domain.journal.JournalEntry;
@@ -69,6 +73,20 @@ public record SearchCandidates(RequestContext request) {
         .flatMap(request::open)
         .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
         .filter(view -> view.toDeclare().isEmpty());
+  }
+
+  /** The waiting and declined referrals that the user may read. */
+  public List<PublicReferralRow> referrals() {
+    return ReferralAccess.of(request).withAnswersFor(request.person());
+  }
+
+  /** A waiting or declined referral; empty if the user may not read it. */
+  public Optional<UnacceptedReferral> referral(String reference) {
+    var access = ReferralAccess.of(request);
+    return access.open(List.of(reference), request.person()).stream()
+        .filter(row -> access.readsAnswers(row, request.person()))
+        .findFirst()
+        .flatMap(row -> UnacceptedReferral.of(request, row));
   }
 
   /** The ids of the cases on which one of the user's own notes matches. */

@@ -17,15 +17,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.search.SearchableText;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.work.search.Batches;
 import org.candour.application.work.search.MeetingContent;
@@ -33,14 +38,15 @@ import org.candour.application.work.search.NotSearched;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.search.SearchResults.MeetingMatch;
-import org.candour.application.work.search.SearchableText;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.family.CasePeople;
 import org.candour.engine.family.FamilyMember;
 
 /**
- * Finds cases by name, date of birth or text, and meetings by their minutes and files.
+ * Finds cases and unaccepted referrals by name, date of birth or text, and meetings by their
+ * minutes and files.
  *
  * <p>A case counts only if it matches in the user's own view of it, so neither results nor totals
  * reveal anything hidden. Views are built in batches, one transaction each, which bounds memory.
@@ -59,11 +65,10 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
 
   private record Match(CaseRow row, ListRows.Found found) {}
 
-  private record Matches(List<Match> cases, List<MeetingMatch> meetings) {
-    static Matches ofCases(List<Match> cases) {
-      return new Matches(cases, List.of());
-    }
-  }
+  private record Matches(
+      List<Match> cases,
+      List<MeetingMatch> meetings,
+      List<SearchResults.ReferralMatch> referrals) {}
 
   /** Matches in meetings: by case id for a case's item, otherwise by meeting. */
   private record MeetingMatches(Map<String, ListRows.Found> byCase, List<MeetingMatch> general) {}
@@ -81,25 +86,19 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
             Math.min(cases.total(), limit),
             cases.total() > limit),
         ListRows.Page.of(matches.meetings(), page, PageOfCases.SIZE),
+        ListRows.Page.of(matches.referrals(), page, PageOfCases.SIZE),
         NotSearched.BY_CASE_SEARCH);
   }
 
   /** All cases about a person who seems to be this one, then those that share a family member. */
   List<ListRows.CaseRow> about(CaseSubject person, List<CaseSubject> relatives) {
-    List<CaseSubject> family =
-        Stream.concat(person.everyone().stream(), relatives.stream())
-            .filter(each -> !each.names().isEmpty() && RelativeSearch.isDistinctive(each))
-            .toList();
+    CasePeople people = new CasePeople(person.everyone(), relatives);
+    List<CaseSubject> family = people.distinctive();
     if (person.label().isEmpty() && family.isEmpty()) {
       return List.of();
     }
     List<CaseRow> cases = accessibleCases();
-    List<Match> matches =
-        new ArrayList<>(
-            bySubject(
-                cases,
-                other -> person.everyone().stream().anyMatch(each -> each.mayBeSamePerson(other)),
-                Long.MAX_VALUE));
+    List<Match> matches = new ArrayList<>(bySubject(cases, people::hasSubject, Long.MAX_VALUE));
     matches.addAll(
         byFamily(
             without(cases, matches),
@@ -134,10 +133,13 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
             .filter(row -> candidates.contains(row.id()) || asSubject.contains(row.id()))
             .toList(),
         view ->
-            view.family().members().stream()
-                    .filter(
-                        member ->
-                            !view.family().isAnySubject(member) || asSubject.contains(view.id()))
+            Stream.concat(
+                        view.family().members().stream()
+                            .filter(
+                                member ->
+                                    !view.family().isAnySubject(member)
+                                        || asSubject.contains(view.id())),
+                        view.referrals().furtherPeople())
                     .map(FamilyMember::identity)
                     .anyMatch(isMeant)
                 ? Optional.of(ListRows.Found.byRelative())
@@ -158,24 +160,32 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
 
   /** A date is tried as a date of birth first, then as text. */
   private Matches find(List<CaseRow> cases, String typed, long limit) {
-    List<Match> born =
+    Optional<Matches> born =
         BirthDateQuery.find(typed)
             .map(
                 day ->
-                    byBirth(cases, day, significantWords(BirthDateQuery.withoutDate(typed)), limit))
-            .orElse(List.of());
-    return born.isEmpty() ? byWords(cases, typed, limit) : Matches.ofCases(born);
+                    byBirth(
+                        cases, day, significantWords(BirthDateQuery.withoutDate(typed)), limit));
+    if (born.isPresent() && !born.get().cases().isEmpty()) {
+      return born.get();
+    }
+    Matches written = byWords(cases, typed, limit);
+    return born.filter(found -> !found.referrals().isEmpty())
+        .map(found -> new Matches(written.cases(), written.meetings(), found.referrals()))
+        .orElse(written);
   }
 
-  private List<Match> byBirth(List<CaseRow> cases, String day, List<String> words, long limit) {
+  private Matches byBirth(List<CaseRow> cases, String day, List<String> words, long limit) {
     Predicate<CaseSubject> isBorn = subject -> subject.born().equals(Optional.of(day));
     Predicate<CaseSubject> isMeant = isBorn.and(subject -> subject.matchesName(words));
     List<Match> exact = new ArrayList<>(bySubject(cases, isMeant, limit));
     List<String> stored = BirthDateQuery.date(day).map(LocalDate::toString).stream().toList();
     exact.addAll(byFamily(without(cases, exact), stored, isMeant, limit - exact.size()));
-    return exact.isEmpty()
-        ? bySubject(cases, isBorn.and(subject -> subject.matchesNameFuzzily(words)), limit)
-        : exact;
+    Predicate<CaseSubject> isSimilar = isBorn.and(subject -> subject.matchesNameFuzzily(words));
+    return new Matches(
+        exact.isEmpty() ? bySubject(cases, isSimilar, limit) : exact,
+        List.of(),
+        referrals(isMeant, isSimilar, referral -> false));
   }
 
   private Matches byWords(List<CaseRow> cases, String typed, long limit) {
@@ -184,7 +194,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     List<String> words = significant.isEmpty() ? SearchNormaliser.terms(typed) : significant;
     List<Match> numbered = byNumber(cases, words);
     if (!numbered.isEmpty() || words.stream().noneMatch(word -> word.length() >= MIN_WORD_LENGTH)) {
-      return Matches.ofCases(numbered);
+      return new Matches(numbered, List.of(), List.of());
     }
     List<Match> matches =
         new ArrayList<>(bySubject(cases, subject -> subject.matchesName(words), limit));
@@ -210,7 +220,57 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
         matches.isEmpty()
             ? bySubject(cases, subject -> subject.matchesNameFuzzily(words), limit)
             : matches,
-        meetings.general());
+        meetings.general(),
+        referrals(
+            person -> person.matchesName(words),
+            person -> person.matchesNameFuzzily(words),
+            referral ->
+                referral.row().reference().equalsIgnoreCase(typed.strip())
+                    || inFiles.subjects().contains(referral.row().reference())
+                    || SearchableText.matches(referral, matcher)));
+  }
+
+  /** Like cases, referrals match by a similar name only if none matches exactly. */
+  private List<SearchResults.ReferralMatch> referrals(
+      Predicate<CaseSubject> isMeant,
+      Predicate<CaseSubject> isSimilar,
+      Predicate<UnacceptedReferral> hasText) {
+    return read(
+        request -> {
+          List<PublicReferralRow> exact = new ArrayList<>();
+          List<PublicReferralRow> similar = new ArrayList<>();
+          for (PublicReferralRow row : new SearchCandidates(request).referrals()) {
+            UnacceptedReferral.of(request, row)
+                .ifPresent(
+                    referral -> {
+                      CaseView view = new CaseViewBuilder(request).ofReferral(referral);
+                      if (hasSubject(view, isMeant)
+                          || view.family().members().stream()
+                              .map(FamilyMember::identity)
+                              .anyMatch(isMeant)
+                          || hasText.test(referral)) {
+                        exact.add(row);
+                      } else if (hasSubject(view, isSimilar)) {
+                        similar.add(row);
+                      }
+                    });
+          }
+          List<PublicReferralRow> found = exact.isEmpty() ? similar : exact;
+          if (!found.isEmpty()) {
+            request
+                .accessLog()
+                .logAccess(
+                    request.caller(), ReadKind.SEARCH, Ids.ofPartnership(request.partnership()));
+          }
+          return found.stream()
+              .map(
+                  row ->
+                      new SearchResults.ReferralMatch(
+                          row.reference(),
+                          row.received(),
+                          row.state() == PublicReferralRow.State.DECLINED))
+              .toList();
+        });
   }
 
   /** Without the filler in "the Hawthorn case" or "case 12". */
@@ -235,11 +295,12 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
   private List<Match> bySubject(List<CaseRow> cases, Predicate<CaseSubject> isMeant, long limit) {
     return confirm(
         cases.stream().filter(row -> row.about().everyone().stream().anyMatch(isMeant)).toList(),
-        view ->
-            CaseSubject.of(view.assessment().facts()).everyone().stream().anyMatch(isMeant)
-                ? Optional.of(ListRows.Found.byName())
-                : Optional.empty(),
+        view -> hasSubject(view, isMeant) ? Optional.of(ListRows.Found.byName()) : Optional.empty(),
         limit);
+  }
+
+  private static boolean hasSubject(CaseView view, Predicate<CaseSubject> isMeant) {
+    return CaseSubject.of(view.assessment().facts()).everyone().stream().anyMatch(isMeant);
   }
 
   private List<Match> byText(

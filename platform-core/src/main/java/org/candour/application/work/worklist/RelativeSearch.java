@@ -41,11 +41,6 @@ record RelativeSearch(RequestContext request) {
         names, person.born().flatMap(BirthDateQuery::date).map(LocalDate::toString).stream());
   }
 
-  /** A first name alone would match unrelated people. */
-  static boolean isDistinctive(CaseSubject person) {
-    return cluesTo(person).findAny().isPresent();
-  }
-
   private static List<String> terms(String text) {
     return Arrays.stream(text.replaceAll("['’]", "").split("[^\\p{L}\\p{M}\\p{N}-]+"))
         .flatMap(

@@ -99,6 +99,7 @@ import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -135,6 +136,7 @@ import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.CasePassedOn;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -248,6 +250,17 @@ class JournalFormatTest {
             ANSWERS),
         new ScrutinyAuditEvent.DiaryEntryRemoved(3),
         new ChallengeAnswered(4, ANSWERS),
+        new FurtherReferralEvent.ReferralAdded(
+            "review-1",
+            "R-1",
+            1,
+            "appraisal",
+            "police",
+            new OnDate(LocalDate.of(2026, 3, 2)),
+            ANSWERS),
+        new FurtherReferralEvent.PersonReferred("review-1", "R-1", 1, Optional.empty(), ANSWERS),
+        new FurtherReferralEvent.FactsReferred(
+            "review-1", "R-1", 0, Optional.of("subject"), ANSWERS),
         new NoteEvent.CaseNoteAdded(ANSWERS),
         new LearningEvent.FindingRecorded("review-1", "f1", Map.of()),
         new LearningEvent.FindingClassified(
@@ -338,6 +351,7 @@ class JournalFormatTest {
             "review-1", "decide", Agreed.Act.EXTEND, "NS-H-1", Optional.of(NOW.day()), ANSWERS),
         new RecordAnswered(7, RecordAnswered.Answer.NOT_THERE, ANSWERS),
         new SittingCalledOff("review-1", "decide", "panel", "m1", "i1"),
+        new CasePassedOn(LocalDate.of(2026, 3, 2), ANSWERS),
         new CaseSetAside(Optional.of("NS-2026-0001"), ANSWERS),
         new GoesByVersion(3, Set.of("review-1")),
         new FileEvent.FileAttached(
@@ -450,7 +464,10 @@ class JournalFormatTest {
         new InvitationEvent.AccountChanged(new PersonId("invited 1"), MO, new PersonId("mo-2")),
         new OrganisationEvent.OrganisationRecorded(
             "org-1", "schools", "Mill School", "Ash", false, ANSWERS),
+        new PublicReferralEvent.PublicReferralRedacted(
+            "R-7K3M-Q9XD", List.of("facts/name"), new PersonId("mo")),
         new PublicReferralEvent.ReferralFormSwitched(true),
+        new PublicReferralEvent.ReferralConflictRecorded("R-7K3M-Q9XD", MO, true),
         new PublicReferralEvent.PublicReferralHandled(
             "R-7K3M-Q9XD", PublicReferralEvent.Handling.ERASED, ANSWERS),
         new PersonEvent.HowToReach(MO, ANSWERS),

@@ -298,6 +298,22 @@ class PackServiceTest {
   }
 
   @Test
+  void has_every_referral_for_the_readers_of_the_first(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.panel().addReferral(ground.reference(), "Do not approach the mother.");
+    ground.makes();
+    ground.grantsAccess("clerk");
+
+    assertThat(ground.part("manager", "The referral from Larch House").toString())
+        .contains("Do not approach");
+    assertThat(frontSheet(ground.seenBy("manager", 1)))
+        .anyMatch(
+            line ->
+                line.contains("Do not approach the mother. (Source: Referral from Larch House, "));
+    assertThat(ground.seenBy("clerk", 1).toString()).doesNotContain("Do not approach");
+  }
+
+  @Test
   void opens_with_a_front_sheet_that_names_the_agencies_that_did_not_answer(TestStore db)
       throws IOException {
     Fixture ground = Fixture.on(db);

@@ -19,8 +19,11 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.ErasureService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.engine.Northshire;
@@ -217,6 +220,30 @@ class RedactedCopyTest {
                 dean.selection(
                     Optional.of(FATHER), Map.of(choices.get(0), known, choices.get(1), known))))
         .contains("Quince", "7700");
+  }
+
+  @Test
+  void does_not_gain_a_telephone_number_once_it_is_erased(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Request dean = request(family(at), "Dean Hartwell");
+    at.note("manager", at.reference(), "Rang +44 7700 900 123, then the office on 01632 960 100.");
+    var scope = new ErasureScope.Case(at.reference());
+    ErasureService erasure = dean.casework().erasure();
+    String number =
+        erasure
+            .list(dean.user(), scope)
+            .orElseThrow()
+            .filter(item -> item.label().contains("Telephone"))
+            .items()
+            .get(0)
+            .id();
+    PanelFixture.done(
+        erasure.erase(
+            dean.user(),
+            scope,
+            new ErasureCommand.EraseItems(Set.of(number), "She asked."),
+            CommandOptions.now()));
+    assertThat(dean.copy()).contains("01632 960 100").doesNotContain("7700");
   }
 
   @Test

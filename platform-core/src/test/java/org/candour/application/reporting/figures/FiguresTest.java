@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.Northshire;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,7 @@ class FiguresTest {
   private static final class Review {
     ReviewSummary.Kind kind = ReviewSummary.Kind.REVIEW;
     String concept = "rapid review";
+    boolean joint;
     Optional<String> outcome = Optional.of("statutory-review");
     Optional<FirstLimit> limit = Optional.empty();
     Optional<LocalDate> signedOff = Optional.empty();
@@ -55,35 +58,44 @@ class FiguresTest {
                   met.map(day -> new FirstLimit.Met(day, 1))));
     }
 
+    ReviewSummary summary() {
+      return new ReviewSummary(
+          "case",
+          "T-1",
+          "review-1",
+          kind,
+          "rapid",
+          "Rapid",
+          concept,
+          RECEIVED,
+          outcome.map(
+              id ->
+                  new ReviewSummary.Decision(
+                      id,
+                      id,
+                      joint ? Set.of(id, ReviewConcepts.JOINT) : Set.of(id),
+                      Optional.of(DECIDED))),
+          limit,
+          signedOff,
+          published,
+          ended,
+          Optional.empty(),
+          List.of(),
+          List.of(),
+          0,
+          Optional.empty(),
+          route);
+    }
+
     /** Returns the measures that count it, for a reader who has a conflict of interest in it. */
     List<Measure> in(ReportPeriod year) {
-      ReviewSummary summary =
-          new ReviewSummary(
-              "case",
-              "T-1",
-              "review-1",
-              kind,
-              "rapid",
-              "Rapid",
-              concept,
-              RECEIVED,
-              outcome.map(
-                  id -> new ReviewSummary.Decision(id, id, Set.of(id), Optional.of(DECIDED))),
-              limit,
-              signedOff,
-              published,
-              ended,
-              Optional.empty(),
-              List.of(),
-              List.of(),
-              0,
-              Optional.empty(),
-              route);
       Figures figures =
           Figures.of(
               Northshire.FIRST,
               new ReviewSummaries(
-                  SEPTEMBER.plusYears(2), List.of(summary), row -> ReviewSummaries.Access.CONFLICT),
+                  SEPTEMBER.plusYears(2),
+                  List.of(summary()),
+                  row -> ReviewSummaries.Access.CONFLICT),
               year);
       return Stream.of(Measure.values()).filter(measure -> figures.count(measure) == 1).toList();
     }
@@ -162,5 +174,30 @@ class FiguresTest {
   void a_limit_that_passed_before_the_referral_is_missed_when_that_is_received() {
     review.limit(RECEIVED.minusYears(1), Optional.empty());
     assertThat(review.in(FIRST_YEAR)).contains(LATE);
+  }
+
+  @Test
+  void a_review_led_by_another_area_counts_only_as_a_contribution() {
+    review.concept = ReviewType.LED_ELSEWHERE;
+    review.limit(DECIDED, Optional.empty());
+
+    assertThat(review.in(FIRST_YEAR)).containsOnly(Measure.CONTRIBUTIONS);
+  }
+
+  @Test
+  void a_joint_review_counts_once_in_the_total_and_under_each_type() {
+    Review adult = new Review();
+    adult.concept = "adult review";
+    adult.joint = true;
+    Figures both =
+        new Figures(
+            new FullReviews(Northshire.FIRST),
+            FIRST_YEAR,
+            FIRST_YEAR.last(),
+            List.of(adult.summary(), review.summary()));
+
+    assertThat(both.count(REVIEWS_UNDER_WAY)).isOne();
+    assertThat(both.only(each -> each.concept().equals(adult.concept)).count(REVIEWS_UNDER_WAY))
+        .isOne();
   }
 }

@@ -462,6 +462,19 @@ class ReportServiceTest {
   }
 
   @Test
+  void draws_on_every_referral(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.decided().at().addReferral(at.decided().reference(), "A burn.");
+
+    ReportView report = at.view("manager");
+    assertThat(section(report, "facts").text())
+        .contains(
+            "A fall. (Source: Referral from Northshire Police, ",
+            "A burn. (Source: Referral from Larch House, ");
+    assertThat(report.sources()).extracting(ReportSource::text).contains("A fall.", "A burn.");
+  }
+
+  @Test
   void stays_as_signed_when_the_record_is_corrected(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();

@@ -84,7 +84,7 @@ public class AuditController extends AbstractController {
     AuditView view = openAsLead();
     return view.audit().isSent()
         ? PageResponses.redirectTo(AuditUrls.of(view).base())
-        : questionsFlow(view, done).show(AuditQuestionsPage.withStored(view, FormData.empty()));
+        : questionsFlow(view, done).show();
   }
 
   /** Saves the questions, or copies those of the audit in the {@code from} field. */
@@ -96,9 +96,9 @@ public class AuditController extends AbstractController {
     AuditUrls urls = AuditUrls.of(view);
     FormData data = sent.is("do", "copy") ? AuditQuestionsPage.withStored(view, sent) : sent;
     return questionsFlow(view, null)
-        .submit(
+        .save(
             data,
-            options -> execute(AuditQuestionsPage.command(view, data), options),
+            (merged, options) -> execute(AuditQuestionsPage.command(view, merged), options),
             data.is("do", "save") ? urls.base() : urls.questions(),
             FlashMessage.AUDIT_QUESTIONS);
   }
@@ -110,6 +110,7 @@ public class AuditController extends AbstractController {
                     "audit/questions.vm",
                     layout(view, "Audit questions", done),
                     AuditQuestionsPage.of(view, otherAudits(view))))
+        .editing(AuditQuestionsPage.withStored(view, FormData.empty()))
         .controls(AuditQuestionsPage.controls(view));
   }
 
@@ -139,12 +140,8 @@ public class AuditController extends AbstractController {
   public Response subject(
       @PathParam("subject") String subject, @QueryParam("done") @Nullable String done) {
     AuditView view = openAsLead();
-    FormData stored =
-        subject.equals(AuditUrls.NEW)
-            ? FormData.empty()
-            : AuditSubjectPage.prefill(
-                view.audit().topic(subject).orElseThrow(NotFoundException::new));
-    return subjectFlow(view, subject, done).show(stored);
+    require(subject.equals(AuditUrls.NEW) || view.audit().topic(subject).isPresent());
+    return subjectFlow(view, subject, done).show();
   }
 
   @POST
@@ -153,9 +150,9 @@ public class AuditController extends AbstractController {
     AuditView view = openAsLead();
     AuditUrls urls = AuditUrls.of(view);
     return subjectFlow(view, subject, null)
-        .submit(
+        .save(
             data,
-            options -> execute(AuditSubjectPage.command(subject, data), options),
+            (merged, options) -> execute(AuditSubjectPage.command(subject, merged), options),
             data.is("do", "another") ? urls.newSubject() : urls.base(),
             data.is("do", "remove")
                 ? FlashMessage.AUDIT_SUBJECT_REMOVED
@@ -170,6 +167,8 @@ public class AuditController extends AbstractController {
                     "audit/subject.vm",
                     layout(view, "Subject of the audit", done),
                     AuditSubjectPage.of(view, subject, form)))
+        .editing(
+            view.audit().topic(subject).map(AuditSubjectPage::prefill).orElseGet(FormData::empty))
         .controls(AuditSubjectPage.CONTROLS);
   }
 

@@ -10,6 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.candour.application.assurance.audit.AuditFormView;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.common.command.AuditCommand;
@@ -41,8 +42,7 @@ public class AuditFormController extends AbstractController {
       @PathParam("subject") String subject,
       @QueryParam("done") @Nullable String done) {
     AuditFormView view = open(agency, subject);
-    return answerFlow(view, FlashMessage.textFor(done))
-        .show(AuditAnswerFields.prefill(view.of().audit(), view::to));
+    return answerFlow(view, FlashMessage.textFor(done)).show();
   }
 
   /** Sends the form, or saves it and goes where the {@code do} field says. */
@@ -53,14 +53,7 @@ public class AuditFormController extends AbstractController {
       @PathParam("agency") String agency, @PathParam("subject") String subject, FormData form) {
     AuditFormView view = open(agency, subject);
     boolean sends = form.is("do", "send");
-    AuditCommand command =
-        new AuditCommand.AnswerAudit(
-            agency,
-            subject,
-            AuditAnswerFields.read(view.of().audit(), form),
-            form.is("do", "nothing"),
-            sends,
-            false);
+
     AuditUrls urls = AuditUrls.of(view.of());
     String next =
         switch (form.text("do")) {
@@ -69,9 +62,20 @@ public class AuditFormController extends AbstractController {
           default -> urls.form(agency, subject);
         };
     return answerFlow(view, "")
-        .submit(
+        .save(
             form,
-            options -> auditService.execute(user(), reference, command, options),
+            (data, options) ->
+                auditService.execute(
+                    user(),
+                    reference,
+                    new AuditCommand.AnswerAudit(
+                        agency,
+                        subject,
+                        answers(view, data),
+                        data.is("do", "nothing"),
+                        sends,
+                        false),
+                    options),
             next,
             sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED);
   }
@@ -86,6 +90,7 @@ public class AuditFormController extends AbstractController {
                     "audit/form.vm",
                     AuditLayout.of(view.of(), title, homeService).withBanner(banner),
                     AuditFormPage.toAnswer(view)))
+        .editing(AuditAnswerFields.prefill(audit, view::to))
         .check(data -> AuditAnswerFields.contradictions(audit, data));
   }
 
@@ -93,8 +98,7 @@ public class AuditFormController extends AbstractController {
   @Path("moderation/{agency}")
   public Response moderation(@PathParam("agency") String agency) {
     AuditFormView view = openToModerate(agency);
-    return moderationFlow(view)
-        .show(AuditAnswerFields.prefill(view.of().audit(), view::moderatedAnswer));
+    return moderationFlow(view).show();
   }
 
   @POST
@@ -102,24 +106,33 @@ public class AuditFormController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response moderate(@PathParam("agency") String agency, FormData form) {
     AuditFormView view = openToModerate(agency);
-    AuditCommand command =
-        new AuditCommand.ModerateAudit(agency, AuditAnswerFields.read(view.of().audit(), form));
+
     return moderationFlow(view)
-        .submit(
+        .save(
             form,
-            options -> auditService.execute(user(), reference, command, options),
+            (data, options) ->
+                auditService.execute(
+                    user(),
+                    reference,
+                    new AuditCommand.ModerateAudit(agency, answers(view, data)),
+                    options),
             AuditUrls.of(view.of()).base(),
             FlashMessage.AUDIT_MODERATED);
   }
 
   private FormFlow moderationFlow(AuditFormView view) {
     return AuditAnswerFields.flow(
-        view.of().audit(),
-        form ->
-            new FormPage(
-                "audit/moderation.vm",
-                AuditLayout.of(view.of(), "Moderate a self-assessment", homeService),
-                AuditFormPage.toModerate(view)));
+            view.of().audit(),
+            form ->
+                new FormPage(
+                    "audit/moderation.vm",
+                    AuditLayout.of(view.of(), "Moderate a self-assessment", homeService),
+                    AuditFormPage.toModerate(view)))
+        .editing(AuditAnswerFields.prefill(view.of().audit(), view::moderatedAnswer));
+  }
+
+  private static List<AuditCommand.Given> answers(AuditFormView view, FormData data) {
+    return AuditAnswerFields.read(view.of().audit(), data);
   }
 
   private AuditFormView open(String agency, String subject) {

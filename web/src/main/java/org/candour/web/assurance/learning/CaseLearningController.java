@@ -62,7 +62,7 @@ public class CaseLearningController extends AbstractController {
   public Response show(@QueryParam("done") @Nullable String done) {
     CaseLearning learning = open();
     return route(learning)
-        .map(route -> route.flow().show(route.initial()))
+        .map(route -> route.flow().editing(route.initial()).show())
         .orElseGet(() -> PageResponses.movedTo(tabUrl(learning), "#learning", done));
   }
 
@@ -71,8 +71,13 @@ public class CaseLearningController extends AbstractController {
   public Response send(FormData fields) {
     CaseLearning learning = open();
     return route(learning)
-        .map(route -> submit(route, fields))
-        .orElseGet(() -> PageResponses.redirectTo(tabUrl(learning), FlashMessage.FORM_UNAVAILABLE));
+        .map(
+            route ->
+                route.flow().editing(route.initial()).merge(fields, data -> submit(route, data)))
+        .orElseGet(
+            () ->
+                FormFlow.keepingDraft(
+                    PageResponses.redirectTo(tabUrl(learning), FlashMessage.FORM_UNAVAILABLE)));
   }
 
   private Response submit(LearningRoute route, FormData data) {

@@ -92,7 +92,7 @@ record FindingForm(
         .with(ADDRESSED_BY.name(), finding.filed().addressedBy())
         .with(GOOD_PRACTICE.name(), finding.filed().goodPractice() ? "good" : "improve")
         .with(REPEATED.name(), finding.filed().repeated() ? "yes" : "no")
-        .with(SHARED.name(), finding.filed().shared() ? "yes" : "no");
+        .with(SHARED.name(), finding.filed().shared() ? "yes" : "");
   }
 
   private boolean isCompared(FormData data) {

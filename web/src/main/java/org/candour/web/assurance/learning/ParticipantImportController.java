@@ -25,6 +25,7 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.imports.ImportFlow;
 import org.candour.web.common.imports.ImportPage;
 
@@ -84,6 +85,9 @@ public class ParticipantImportController extends AbstractController {
         .map(
             importer ->
                 action.apply(new ImportFlow(importer, wording, CaseHeader.subpage(view, TITLE))))
-        .orElseGet(() -> PageResponses.redirectTo(tab, FlashMessage.FORM_UNAVAILABLE));
+        .orElseGet(
+            () ->
+                FormFlow.keepingDraft(
+                    PageResponses.redirectTo(tab, FlashMessage.FORM_UNAVAILABLE)));
   }
 }

@@ -60,35 +60,38 @@ public class DiaryController extends AbstractController {
   @GET
   public Response form(@QueryParam(ENTRY) @DefaultValue("") String sequence) {
     ScrutinyWorkspace workspace = workspace();
-    if (sequence.isEmpty()) {
-      return flow(workspace).show();
-    }
-    ScrutinyWorkspace.DiaryEntry entry =
-        workspace.diary().stream()
-            .filter(each -> sequence.equals(Long.toString(each.place())))
-            .findFirst()
-            .orElseThrow(NotFoundException::new);
-    return flow(workspace)
-        .show(
-            FormData.empty()
-                .with(ENTRY, sequence)
-                .with(ACTIVITY.name(), entry.activity().name())
-                .with(ON.name(), entry.on())
-                .with(MEETING.name(), entry.meeting().orElse(""))
-                .with(SUBJECT.name(), entry.subject())
-                .with(NOTES.name(), entry.notes()));
+    Optional<FormData> stored = stored(workspace, sequence);
+    require(sequence.isEmpty() || stored.isPresent());
+    return flow(workspace).editing(stored.orElseGet(FormData::empty)).show();
+  }
+
+  private static Optional<FormData> stored(ScrutinyWorkspace workspace, String sequence) {
+    return workspace.diary().stream()
+        .filter(entry -> sequence.equals(Long.toString(entry.place())))
+        .findFirst()
+        .map(
+            entry ->
+                FormData.empty()
+                    .with(ENTRY, sequence)
+                    .with(ACTIVITY.name(), entry.activity().name())
+                    .with(ON.name(), entry.on())
+                    .with(MEETING.name(), entry.meeting().orElse(""))
+                    .with(SUBJECT.name(), entry.subject())
+                    .with(NOTES.name(), entry.notes()));
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(FormData data) {
+  public Response save(FormData sent) {
     List<Control<?>> controls =
-        data.is("do", "remove") ? List.of() : List.of(ACTIVITY, ON, MEETING, SUBJECT, NOTES);
-    return flow(workspace())
+        sent.is("do", "remove") ? List.of() : List.of(ACTIVITY, ON, MEETING, SUBJECT, NOTES);
+    ScrutinyWorkspace workspace = workspace();
+    return flow(workspace)
+        .editing(stored(workspace, sent.text(ENTRY)).orElseGet(FormData::empty))
         .controls(controls)
-        .submit(
-            data,
-            options -> scrutinyAuditService.diary(user(), command(data), options),
+        .save(
+            sent,
+            (data, options) -> scrutinyAuditService.diary(user(), command(data), options),
             ScrutineerMenu.DIARY,
             FlashMessage.RECORDED);
   }

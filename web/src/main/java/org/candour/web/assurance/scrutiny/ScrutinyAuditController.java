@@ -144,7 +144,7 @@ public class ScrutinyAuditController extends AbstractController {
   public Response worksheet(
       @PathParam("place") int position, @QueryParam("done") @Nullable String done) {
     Worksheet sheet = openWorksheet(position);
-    return worksheetFlow(sheet, FlashMessage.textFor(done)).show(saved(sheet));
+    return worksheetFlow(sheet, FlashMessage.textFor(done)).show();
   }
 
   /** Saves the worksheet, ends its blind stage or leaves the case out, according to {@code do}. */
@@ -153,6 +153,11 @@ public class ScrutinyAuditController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response saveWorksheet(@PathParam("place") int position, FormData sent) {
     Worksheet sheet = openWorksheet(position);
+    return worksheetFlow(sheet, "").merge(sent, data -> submitWorksheet(sheet, data));
+  }
+
+  private Response submitWorksheet(Worksheet sheet, FormData sent) {
+    int position = sheet.position();
     FormAnswers answers = FormAnswers.read(FormAnswers.ANSWER, WorksheetPage.fields(sheet), sent);
     ScrutinyAuditCommand command =
         switch (sent.text("do")) {
@@ -193,6 +198,7 @@ public class ScrutinyAuditController extends AbstractController {
     Page layout = below(sheet.audit(), "Worksheet for " + sheet.reference()).withBanner(banner);
     return FormFlow.of(
             form -> new FormPage("scrutiny/worksheet.vm", layout, WorksheetPage.of(sheet, form)))
+        .editing(saved(sheet))
         .controls(OWN_OPTION, OWN_REASONS, CONFLICT);
   }
 

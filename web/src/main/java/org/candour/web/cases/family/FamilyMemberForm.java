@@ -19,11 +19,11 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 
 /**
@@ -70,17 +70,17 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
     return FamilyFields.ofRelative(people);
   }
 
-  private FormMerge merge() {
-    return new FormMerge(PREFIX, fields(), stored(), submitted);
+  private EditedAnswers edits() {
+    return new EditedAnswers(PREFIX, fields(), stored(), submitted);
   }
 
   List<FieldError> conflicts() {
-    return merge().conflicts(field -> "A colleague");
+    return edits().conflicts(field -> "A colleague");
   }
 
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(conflicts());
-    errors.addAll(FormAnswers.read(PREFIX, merge().editedFields(), submitted).errors());
+    errors.addAll(FormAnswers.read(PREFIX, edits().editedFields(), submitted).errors());
     if (view.family().hasSeveralSubjects()) {
       requirePerson(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO, errors);
       requirePerson(FamilyFields.SECOND_RELATIONSHIP, FamilyFields.SECOND_RELATED_TO, errors);
@@ -90,15 +90,15 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   /** An unchanged relationship does not hold up another change, which may be a warning. */
   private void requirePerson(String relationship, String to, List<FieldError> errors) {
-    if (merge().changes().containsKey(relationship) && submitted.text(PREFIX + to).isEmpty()) {
+    if (edits().changes().containsKey(relationship) && submitted.text(PREFIX + to).isEmpty()) {
       errors.add(FieldError.input(PREFIX + to, "Select whose relative they are"));
     }
   }
 
   /** Returns the command, or empty if the form changes nothing. */
   Optional<CaseCommand> command() {
-    Map<String, Value> changes = new HashMap<>(merge().changes());
-    merge().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
+    Map<String, Value> changes = new HashMap<>(edits().changes());
+    edits().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
     changes
         .entrySet()
         .removeIf(
@@ -122,7 +122,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
     return value instanceof Value.NotKnown
         || (detail.endsWith(FamilyFields.RELATED_TO)
             && !view.family().hasSeveralSubjects()
-            && !(merge().changes().get(relationship) instanceof Value.Choice)
+            && !(edits().changes().get(relationship) instanceof Value.Choice)
             && value.displayText().equals(view.family().subjects().get(0).id()));
   }
 
@@ -164,7 +164,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         isSubject(),
         moreOpen,
         view.family().hasSeveralSubjects() ? "Select a person" : "",
-        FamilyQuestions.of(PREFIX, fields(), merge().forRedisplay(), errors),
-        merge().shown());
+        FamilyQuestions.of(PREFIX, fields(), edits().forRedisplay(), errors),
+        edits().shown());
   }
 }

@@ -18,11 +18,11 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.DateWarnings;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
 
@@ -55,25 +55,25 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
     return ofCase.statedBySubject().getOrDefault(member.id(), Facts.none());
   }
 
-  private FormMerge merge() {
-    return new FormMerge(
+  private EditedAnswers edits() {
+    return new EditedAnswers(
         FormAnswers.FACT, fields(), FamilyQuestions.known(stored().values()), submitted);
   }
 
   private DateWarnings dateWarnings() {
-    Map<String, Value> changes = merge().changes();
+    Map<String, Value> changes = edits().changes();
     return new DateWarnings(
         FormAnswers.FACT, view.framework(), stored().with(changes), changes.keySet(), submitted);
   }
 
   List<FieldError> conflicts() {
-    return isWithdrawing() ? List.of() : merge().conflicts(field -> "A colleague");
+    return isWithdrawing() ? List.of() : edits().conflicts(field -> "A colleague");
   }
 
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(conflicts());
     if (!isWithdrawing()) {
-      errors.addAll(FormAnswers.read(FormAnswers.FACT, merge().editedFields(), submitted).errors());
+      errors.addAll(FormAnswers.read(FormAnswers.FACT, edits().editedFields(), submitted).errors());
       errors.addAll(dateWarnings().errors());
     }
     return errors;
@@ -84,8 +84,8 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
     if (isWithdrawing()) {
       return Optional.of(new FamilyCommand.WithdrawSubject(member.id()));
     }
-    Map<String, Value> changes = new HashMap<>(merge().changes());
-    merge().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
+    Map<String, Value> changes = new HashMap<>(edits().changes());
+    edits().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
     Facts stored = stored();
     changes.entrySet().removeIf(change -> change.getValue().equals(stored.of(change.getKey())));
     return changes.isEmpty() && !isAdding()
@@ -126,12 +126,12 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
         questions(false, errors),
         questions(true, errors),
         !isAdding() || !errors.isEmpty(),
-        merge().shown(),
+        edits().shown(),
         dateWarnings().asked());
   }
 
   private List<Question> questions(boolean shared, List<FieldError> errors) {
-    FormData shown = merge().forRedisplay();
+    FormData shown = edits().forRedisplay();
     return fields().stream()
         .filter(field -> SubjectFields.isShared(field) == shared)
         .map(

@@ -50,9 +50,7 @@ public class NotesController extends AbstractController {
     if (note.isEmpty() || !view.toDeclare().isEmpty()) {
       return PageResponses.movedTo(HistoryTab.url(view), "", done);
     }
-    Optional<PrivateNote> edited = findNote(history.notes(), note);
-    return flow(view, history.notes(), edited.isPresent())
-        .show(edited.map(PrivateNoteForm::prefill).orElseGet(FormData::empty));
+    return flow(view, history.notes(), findNote(history.notes(), note)).show();
   }
 
   /**
@@ -67,12 +65,13 @@ public class NotesController extends AbstractController {
     if (data.is("do", "share")) {
       return share(view, notes, data);
     }
-    PrivateNoteForm note =
-        new PrivateNoteForm(data, findNote(notes, data.text(PrivateNoteForm.NOTE)));
+    Optional<PrivateNote> edited = findNote(notes, data.text(PrivateNoteForm.NOTE));
     FormFlow flow =
-        flow(view, notes, note.before().isPresent())
-            .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
-    return flow.ifValid(data, () -> save(view, note, flow));
+        flow(view, notes, edited).controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
+    return flow.merge(
+        data,
+        merged ->
+            flow.ifValid(merged, () -> save(view, new PrivateNoteForm(merged, edited), flow)));
   }
 
   private CaseOverviewService.CaseHistory openHistory() {
@@ -96,7 +95,7 @@ public class NotesController extends AbstractController {
 
   private Response share(CaseView view, List<PrivateNote> notes, FormData data) {
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(data.text(SHARED_TEXT));
-    return flow(view, notes, false)
+    return flow(view, notes, Optional.empty())
         .refusals(
             reasons -> reasons.stream().map(reason -> FieldError.of(reason, SHARED_TEXT)).toList())
         .submit(
@@ -110,7 +109,9 @@ public class NotesController extends AbstractController {
     return notes.stream().filter(note -> note.id().equals(id)).findFirst();
   }
 
-  private FormFlow flow(CaseView view, List<PrivateNote> notes, boolean editing) {
-    return HistoryTab.flow(view, NotesPanel.of(view, notes, editing, LondonTime.dayOf(now())), "");
+  private FormFlow flow(CaseView view, List<PrivateNote> notes, Optional<PrivateNote> edited) {
+    return HistoryTab.flow(
+            view, NotesPanel.of(view, notes, edited.isPresent(), LondonTime.dayOf(now())), "")
+        .editing(edited.map(PrivateNoteForm::prefill).orElseGet(FormData::empty));
   }
 }

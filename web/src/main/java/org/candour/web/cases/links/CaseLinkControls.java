@@ -14,7 +14,7 @@ import org.candour.web.common.form.FormData;
 /** The controls that link cases, on their own page and beside a referral's duplicate warning. */
 public final class CaseLinkControls {
   /** Followed by the reference of an earlier case, this names the reason for linking to it. */
-  private static final String LINK_TO = "link-to-";
+  public static final String LINK_TO = "link-to-";
 
   static final Control<String> REFERENCE =
       Control.text("reference", "The reference", 40)

@@ -67,7 +67,7 @@ public record CaseOverviewBuilder(
         head,
         intact,
         view.assessment().reviews().stream().map(each -> summary(each, review)).toList(),
-        view.assessment().mistake().isPresent() || !view.reads(review.review())
+        view.assessment().closure().isPresent() || !view.reads(review.review())
             ? List.of()
             : StageView.of(
                 review,
@@ -78,7 +78,7 @@ public record CaseOverviewBuilder(
         tasks(review, requests, returns),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
         view.nationalDeadline(review).map(NationalDeadline::message).orElse(""),
-        ReferralSummary.of(review, view, head.base()).stream().toList(),
+        ReferralSummary.of(review, view, head.base()),
         requests.stream().map(step -> returns.section(review, step)).toList(),
         FamilyCard.of(view),
         SubjectCards.of(view, head.base(), contacts).stream().toList(),

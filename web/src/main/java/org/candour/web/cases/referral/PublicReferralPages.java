@@ -2,56 +2,101 @@ package org.candour.web.cases.referral;
 
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.candour.application.cases.files.FileSize;
-import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.cases.referral.OpenReferralForm;
 import org.candour.application.cases.referral.ReferralReceipt;
 import org.candour.domain.body.Agency;
-import org.candour.domain.pathway.Referrer;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.cases.PublicReferralRules;
 import org.candour.web.common.OptionCard;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 
-/** Builds the pages of a public referral form that is on. */
-public record PublicReferralPages(String partnership, OpenReferralForm open) {
-  /** View model of the advice and the choice of review. */
-  public record Start(List<OptionCard> types, String signIn, String telephone, String warning) {}
+/** Builds the pages of a public referral form that a signed-in referrer does not see. */
+public record PublicReferralPages(
+    String partnership, OpenReferralForm open, boolean hasMailServer) {
+  /** View model of the first question or, without topics, of the choice between types. */
+  public record Start(
+      List<Option> topics,
+      List<OptionCard> types,
+      String back,
+      String from,
+      String signIn,
+      String telephone,
+      String warning) {}
 
-  /** View model of the check page, which also takes the files. */
-  public record Check(
-      ReferralCheckPage answers,
-      String email,
-      String fileHint,
-      long maxFileBytes,
-      int maxFiles,
-      String telephone) {}
-
-  /** View model of the receipt. */
+  /**
+   * View model of the receipt.
+   *
+   * @param delete the URL that deletes it; empty if it is not kept
+   */
   public record Receipt(
-      String reference, String received, boolean repeat, boolean emailed, String telephone) {}
+      String reference,
+      String received,
+      List<String> files,
+      boolean repeat,
+      boolean emailed,
+      String telephone,
+      String delete) {
+    public String fileCount() {
+      return Plural.count(files.size(), "file");
+    }
+  }
 
-  Response start() {
+  /** View model of a form that is off, with what had been typed into it. */
+  public record Closed(List<AnswerLine> typed, String delete) {}
+
+  /** Asks what the referral is about, and then which review if that leaves a choice. */
+  Response start(String about, boolean submitted, String from) {
+    List<ReferralTopic> topics = ReferralTopic.offered(open.types());
+    Optional<ReferralTopic> chosen =
+        topics.stream().filter(topic -> topic.option().id().equals(about)).findFirst();
     List<OptionCard> types =
-        open.types().stream()
-            .map(type -> new OptionCard(type.name(), describe(type), url() + Urls.of(type.id())))
+        chosen.map(topic -> topic.among(open.types())).orElse(open.types()).stream()
+            .map(type -> new OptionCard(type.name(), describe(type), href(type, from)))
             .toList();
-    return PageResponses.show(
-        "cases/referral/public-start.vm",
-        Page.plain("Refer a case for review"),
+    if (types.size() == 1 && chosen.filter(topic -> topic != ReferralTopic.OTHER).isPresent()) {
+      return PageResponses.redirectTo(types.get(0).href());
+    }
+    Start start =
         new Start(
+            chosen.isPresent() ? List.of() : topics.stream().map(ReferralTopic::option).toList(),
             types,
+            chosen.isPresent() ? url() + (from.isEmpty() ? "" : "?from=" + Urls.encode(from)) : "",
+            from,
             "/sign-in?to=" + Urls.of("p", partnership, "refer"),
             open.telephone(),
-            open.full()
-                ? "This form cannot take referrals at the moment. " + open.otherWay()
-                : ""));
+            open.full() ? "This form cannot take referrals at the moment. " + open.otherWay() : "");
+    FormFlow flow =
+        FormFlow.of(
+            form ->
+                new FormPage(
+                    "cases/referral/public-start.vm",
+                    Page.plain("Refer a case for review"),
+                    start));
+    return submitted && !start.topics().isEmpty()
+        ? flow.reject(
+            FormData.empty(),
+            List.of(FieldError.input("about", "Select what the referral is about")))
+        : flow.show();
+  }
+
+  /** Choosing the same type again returns to the draft from which the visitor went back. */
+  private String href(ReviewType type, String from) {
+    return from.matches(Pattern.quote(type.id()) + "/" + ReferralJourney.ID)
+        ? url() + "/" + from + "/" + ReferralStep.YOU.slug()
+        : url() + Urls.of(type.id());
   }
 
   private String describe(ReviewType type) {
@@ -65,40 +110,29 @@ public record PublicReferralPages(String partnership, OpenReferralForm open) {
         + ".";
   }
 
-  FormPage questions(ReferralForm form, List<FieldError> errors) {
-    return new FormPage(
-        "cases/referral/public-form.vm",
-        Page.plain("Refer: " + form.type().name()),
-        form.page(url(), errors));
-  }
-
-  FormPage check(ReferralForm form) {
-    return new FormPage(
-        "cases/referral/public-check.vm",
-        Page.plain("Check your answers"),
-        new Check(
-            form.checkPage(url(), ReferralCheckPage.Warnings.NONE),
-            Referrer.detail(form.command().answers(), Referrer.EMAIL).orElse(""),
-            "Up to "
-                + ReferralFileStore.MAX_FILES
-                + " files of "
-                + FileSize.format(open.largestFile())
-                + " each, such as Word or PDF. Select them all at once",
-            open.largestFile(),
-            ReferralFileStore.MAX_FILES,
-            open.telephone()));
-  }
-
-  Response receipt(ReferralReceipt receipt, boolean hasMailServer) {
+  Response receipt(ReferralReceipt receipt, String delete) {
     return PageResponses.show(
         "cases/referral/public-receipt.vm",
         Page.plain("Referral received"),
         new Receipt(
             receipt.reference(),
             LondonTime.format(receipt.received()),
+            receipt.files(),
             receipt.repeat(),
             receipt.emailed() && hasMailServer,
-            open.telephone()));
+            open.telephone(),
+            delete));
+  }
+
+  /**
+   * Answers a request for a form that is off or never existed alike, and gives back what was typed.
+   */
+  static Response closed(FormData typed, String delete) {
+    return PageResponses.show(
+        Response.Status.NOT_FOUND.getStatusCode(),
+        "cases/referral/public-closed.vm",
+        Page.plain("This form is not taking referrals"),
+        new Closed(ReferralAnswersPage.asTyped(typed), delete));
   }
 
   private String url() {

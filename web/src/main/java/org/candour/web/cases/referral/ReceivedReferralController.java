@@ -20,6 +20,7 @@ import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.work.worklist.ListService;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -48,7 +49,16 @@ public class ReceivedReferralController extends AbstractController {
   private static final Control<String> ACTION =
       Control.choice(
           "do",
-          List.of("accept", "add", "decline", "hold", "lift", "erase"),
+          List.of(
+              "accept",
+              LedElsewhereForm.ACTION,
+              "add",
+              "decline",
+              "hold",
+              "lift",
+              "erase",
+              "conflict",
+              "end-conflict"),
           "Select what to do with this referral");
   private static final Control<String> AGENCY = Control.text("agency").map(ReferrerForm::agencyOf);
   private static final Control<String> CASE =
@@ -58,7 +68,21 @@ public class ReceivedReferralController extends AbstractController {
   private static final Control<String> REASON =
       Control.narrative("reason", "The reason")
           .required("Enter the reason")
-          .onlyIf(data -> Set.of("decline", "hold", "lift", "erase").contains(data.text("do")));
+          .onlyIf(
+              data ->
+                  Set.of("decline", "hold", "lift", "erase").contains(data.text("do"))
+                      && !isWaitingHold(data));
+
+  /** A waiting referral's page also asks for the reason for declining. */
+  private static final Control<String> HOLD_REASON =
+      Control.narrative("hold-reason", "The reason")
+          .required("Enter the reason")
+          .onlyIf(ReceivedReferralController::isWaitingHold);
+
+  private static final Control<String> PERSON =
+      Control.text("person", "The person", 80)
+          .required("Select who has the conflict of interest")
+          .onlyIf(data -> data.is("do", "conflict") || data.is("do", "end-conflict"));
   private static final Control<Boolean> CONFIRM =
       Control.checkbox("confirm")
           .required("Confirm that you understand that erasing cannot be undone")
@@ -86,8 +110,29 @@ public class ReceivedReferralController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response submit(FormData data) {
+    if (data.is("do", "add") && data.is("next", "people")) {
+      PublicReferralView view = open();
+      return AddReferralController.start(
+          FormFlow.of(form -> page(view, null)).controls(CASE),
+          data,
+          referral,
+          () -> caseService.view(user(), CASE.get(data)));
+    }
     return FormFlow.of(form -> page(open(), null))
-        .controls(ACTION, AGENCY, CASE, REASON, CONFIRM, CommandOptionFields.OVERRIDE_REASON)
+        .controls(
+            ACTION,
+            AGENCY,
+            CASE,
+            REASON,
+            HOLD_REASON,
+            PERSON,
+            CONFIRM,
+            CommandOptionFields.OVERRIDE_REASON)
+        .check(
+            sent ->
+                sent.is("do", LedElsewhereForm.ACTION)
+                    ? LedElsewhereForm.answers(open(), sent).errors()
+                    : List.of())
         .submit(
             data,
             options -> inbox.execute(user(), command(data), options),
@@ -97,18 +142,29 @@ public class ReceivedReferralController extends AbstractController {
   private PublicReferralCommand.OnReferral command(FormData data) {
     return switch (ACTION.get(data)) {
       case "accept" -> new PublicReferralCommand.AcceptReferral(referral, AGENCY.find(data));
+      case LedElsewhereForm.ACTION ->
+          new PublicReferralCommand.AcceptAsLedElsewhere(
+              referral, data.text("type"), LedElsewhereForm.answers(open(), data).values());
       case "add" -> new PublicReferralCommand.AddReferral(referral, CASE.get(data));
       case "decline" -> new PublicReferralCommand.DeclineReferral(referral, REASON.get(data));
       case "erase" -> new PublicReferralCommand.EraseReferral(referral, REASON.get(data));
+      case "conflict", "end-conflict" ->
+          new PublicReferralCommand.RecordReferralConflict(
+              referral,
+              PersonId.of(PERSON.get(data)).orElseThrow(NotFoundException::new),
+              data.is("do", "conflict"));
       default ->
-          new PublicReferralCommand.HoldReferral(referral, data.is("do", "hold"), REASON.get(data));
+          new PublicReferralCommand.HoldReferral(
+              referral,
+              data.is("do", "hold"),
+              (isWaitingHold(data) ? HOLD_REASON : REASON).get(data));
     };
   }
 
   private Response confirmation(PublicReferralView view, String action) {
     String here = ReferralUrls.referral(view.caller(), referral);
     return switch (action) {
-      case "accept" ->
+      case "accept", LedElsewhereForm.ACTION ->
           view.caseReference()
               .flatMap(opened -> caseService.view(user(), opened))
               .map(opened -> ReferralForm.confirmation(opened, FlashMessage.REFERRAL_ACCEPTED))
@@ -119,8 +175,16 @@ public class ReceivedReferralController extends AbstractController {
               FlashMessage.REFERRAL_ADDED);
       case "decline" -> PageResponses.redirectTo(here, FlashMessage.REFERRAL_DECLINED);
       case "erase" -> PageResponses.redirectTo(here, FlashMessage.REFERRAL_ERASED);
-      default -> PageResponses.redirectTo(here, FlashMessage.RECORDED);
+      default ->
+          view.sent().isPresent()
+              ? PageResponses.redirectTo(here, FlashMessage.RECORDED)
+              : PageResponses.redirectTo(
+                  ReferralUrls.inbox(view.caller()), FlashMessage.REFERRAL_CONFLICT);
     };
+  }
+
+  private static boolean isWaitingHold(FormData data) {
+    return data.is("waiting", "yes") && (data.is("do", "hold") || data.is("do", "lift"));
   }
 
   private PublicReferralView open() {

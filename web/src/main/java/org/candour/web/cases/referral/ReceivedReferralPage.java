@@ -6,10 +6,12 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.SentReferral;
 import org.candour.domain.form.Option;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormView;
 
 /**
  * View model of one public referral, with the decision on it or its disposal.
@@ -24,20 +26,18 @@ public record ReceivedReferralPage(
   }
 
   public List<SentReferral.Part> parts() {
-    return referral.sent().map(SentReferral::parts).orElse(List.of());
+    return referral.sent().map(SentReferral::namedParts).orElse(List.of());
   }
 
   /** A file that has not passed the virus check has no link. */
   public List<Link> files() {
-    return referral.files().stream()
-        .map(
-            file ->
-                Link.to(
-                    file.name() + " (" + file.size() + ")",
-                    file.state() == FileView.State.OPENS
-                        ? summary().href() + Urls.of("files", file.id())
-                        : ""))
-        .toList();
+    return referral.files().stream().map(file -> link(file, summary().href())).toList();
+  }
+
+  static Link link(FileView file, String base) {
+    return Link.to(
+        file.name() + " (" + file.size() + ")",
+        file.state() == FileView.State.OPENS ? base + Urls.of("files", file.id()) : "");
   }
 
   public String caseHref() {
@@ -57,5 +57,21 @@ public record ReceivedReferralPage(
                 .map(agency -> new Option(agency.id(), agency.name())),
             Stream.of(ReferrerForm.UNLISTED))
         .toList();
+  }
+
+  public List<Option> declarable() {
+    return referral.declarable().stream()
+        .map(
+            member ->
+                new Option(member.person().value(), member.name() + " (" + member.roles() + ")"))
+        .toList();
+  }
+
+  public String erasureRefusal() {
+    return referral.erasureRefusal().map(Reason::message).orElse("");
+  }
+
+  public LedElsewhereForm ledElsewhere(FormView form) {
+    return new LedElsewhereForm(referral, form);
   }
 }

@@ -7,9 +7,8 @@ import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.common.form.AnswerLine;
 
 /**
- * View model of the page on which a referral is checked before it is sent.
+ * View model of the page on which another review in a case is checked before it is opened.
  *
- * @param caseTitle the case that gets another review; empty if the referral opens a new case
  * @param known the facts that the case already has
  */
 public record ReferralCheckPage(
@@ -17,8 +16,8 @@ public record ReferralCheckPage(
     String caseTitle,
     String action,
     Warnings warnings,
+    List<String> cautions,
     List<AnswerLine> answers,
-    List<AnswerLine> family,
     List<AnswerLine> known) {
 
   /**

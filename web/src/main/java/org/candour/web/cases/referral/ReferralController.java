@@ -3,149 +3,203 @@ package org.candour.web.cases.referral;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import java.time.Instant;
+import java.io.ByteArrayInputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseService;
+import org.candour.application.cases.files.FileSize;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.cases.referral.ReferralDraft;
+import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.Ids;
 import org.candour.application.work.worklist.ListService;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.HasPreview;
-import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
+import org.candour.web.common.OptionCard;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/**
- * Refers a new case: choose the review type, fill in the form that the framework defines, check it
- * and submit.
- */
+/** Refers a new case: choose the review type, fill in its sections, check them and submit. */
 @Path("p/{partnership}/refer")
 @Controller
 @RequestScoped
 public class ReferralController extends AbstractController {
   @Inject CaseService caseService;
   @Inject ListService listService;
+  @Inject ReferralDraftService drafts;
   @Inject PageClock clock;
 
   @GET
   public Response types() {
-    Caller caller = caller();
+    MemberReferralChannel channel = channel();
+    Caller caller = channel.caller();
+    List<OptionCard> unsent =
+        drafts.unsent(channel.owner()).stream()
+            .flatMap(
+                draft ->
+                    caller.framework().pathway(draft.type()).stream()
+                        .map(
+                            type ->
+                                new OptionCard(
+                                    type.name(),
+                                    "Last opened "
+                                        + LondonTime.format(
+                                            draft.until().minus(channel.owner().retention())),
+                                    channel.startUrl() + Urls.of(type.id(), draft.id()))))
+            .toList();
     return PageResponses.show(
         "cases/referral/types.vm",
         Page.of(caller, MenuSection.REFER, "Refer a case"),
-        new ReviewTypeChoicePage("", "", ReviewTypeOption.of(caller, url(caller))));
+        new ReviewTypeChoicePage("", "", ReviewTypeOption.of(caller, channel.startUrl()), unsent));
   }
 
   @GET
   @Path("{type}")
   public Response form(@PathParam("type") String type) {
-    return flow(form(caller(), type, FormData.empty())).show();
+    return journey(type, Ids.next(now())).begin();
+  }
+
+  @GET
+  @Path("{type}/{draft}/{section}")
+  public Response section(
+      @PathParam("type") String type,
+      @PathParam("draft") String draft,
+      @PathParam("section") String section,
+      @QueryParam("errors") boolean errors) {
+    return respond(type, draft, FormData.empty(), journey -> journey.show(section, errors));
   }
 
   @POST
-  @HasPreview
+  @Path("{type}/{draft}/{section}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @RateLimited(RateLimit.REFERRAL)
+  public Response save(
+      @PathParam("type") String type,
+      @PathParam("draft") String draft,
+      @PathParam("section") String section,
+      FormData data) {
+    return respond(type, draft, data, journey -> journey.post(section, data));
+  }
+
+  @POST
+  @Path("{type}/{draft}/upload")
+  @AcceptsFileUpload
+  @MaxBodySize(ReferralFileStore.MAX_BYTES)
+  @RateLimited(RateLimit.REFERRAL)
+  public Response upload(
+      @PathParam("type") String type,
+      @PathParam("draft") String draft,
+      @QueryParam("go") @DefaultValue("") String button,
+      @Context HttpServletRequest request) {
+    ReferralJourney journey = journey(type, draft);
+    Optional<UploadedFormFile> file = UploadedFormFile.of(request);
+    return file.filter(UploadedFormFile::tooLarge).isPresent()
+        ? journey.refuseFile(
+            "Select a file of up to "
+                + FileSize.format(drafts.largestFile(journey.channel().owner())))
+        : journey.upload(
+            button,
+            file.map(
+                sent ->
+                    new IncomingFile(
+                        sent.name(), new ByteArrayInputStream(sent.content().array()))));
+  }
+
+  /** Takes a whole referral in one request, as release 1.0.0 did. */
+  @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
   public Response send(@PathParam("type") String type, FormData formData) {
-    Caller caller = caller();
-    ReferralForm form = form(caller, type, formData);
-    Instant sentAt = clock.instant();
-    return flow(form)
+    ReferralJourney journey = journey(type, Ids.next(now()));
+    if (!formData.is("stage", "send")) {
+      return journey.checkWhole(formData);
+    }
+    return journey
+        .whole(formData)
+        .acceptingPastEvent()
         .submit(
             formData,
             options ->
                 caseService.refer(
                     user(),
-                    form.command(),
+                    journey.blank().with(formData).command(),
                     CaseLinkControls.inReferral(formData),
-                    ReferralDeduplicator.withContentKey(options, formData, type, sentAt)),
+                    ReferralDeduplicator.withContentKey(options, formData, type, journey.now())),
             created ->
                 ReferralForm.confirmation(
                     created,
                     ReferralDeduplicator.flashMessage(
-                        created, type, sentAt, FlashMessage.REFERRED)));
+                        created, type, journey.now(), FlashMessage.REFERRED)));
   }
 
-  private FormFlow flow(ReferralForm form) {
-    Caller caller = form.caller();
-    Page layout =
-        form.type().isAssurance()
-            ? Page.of(caller, MenuSection.BUSINESS, "Add: " + form.type().name())
-                .withBreadcrumbs(Link.to("Business", Urls.of("p", partnership, "business")))
-            : Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
-                .withBreadcrumbs(Link.to("Refer a case", url(caller)));
-
-    return form.flow(layout, url(caller), () -> warnings(form))
-        .check(CaseLinkControls::errorsInReferral)
-        .check(data -> form.familyErrors(clock.instant()));
+  /** Gives back the answers of a draft whose type the policy no longer has. */
+  private Response respond(
+      String type, String draft, FormData posted, Function<ReferralJourney, Response> action) {
+    MemberReferralChannel channel = channel();
+    if (channel.caller().framework().reviews().containsKey(type)) {
+      return action.apply(journey(channel, type, draft));
+    }
+    Optional<ReferralDraft> saved = drafts.find(channel.owner(), draft);
+    require(saved.isPresent());
+    return PageResponses.show(
+        Response.Status.CONFLICT.getStatusCode(),
+        "cases/referral/notice.vm",
+        Page.of(channel.caller(), MenuSection.REFER, "This type of review has been withdrawn"),
+        new ReferralNoticePage(
+            true,
+            "The policy changed while you were filling in this form.",
+            ReferralAnswersPage.asTyped(
+                ReferralEdits.replace(
+                    ReferralJourney.answers(saved), posted.fields()::containsKey, posted)),
+            "Start a new referral",
+            channel.startUrl()));
   }
 
-  private ReferralCheckPage.Warnings warnings(ReferralForm form) {
-    return new ReferralCheckPage.Warnings(
-        earlierReferrals(form.caller(), form),
-        caseService.nationalDeadline(
-            user(), form.command(), CommandOptionFields.options(form.formData())));
+  private ReferralJourney journey(String type, String draft) {
+    return journey(channel(), type, draft);
   }
 
-  /**
-   * Finds earlier referrals that seem to concern the same person, among the cases that the caller
-   * can access.
-   */
-  private List<ReferralCheckPage.EarlierReferral> earlierReferrals(
-      Caller caller, ReferralForm form) {
-    List<Map<String, Value>> relatives =
-        form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
-    return listService
-        .referredBefore(
-            caller.user(),
-            form.subjects().map(ReferralSubjectsForm::facts).orElseGet(form::allFacts),
-            relatives)
-        .stream()
-        .map(
-            row ->
-                new ReferralCheckPage.EarlierReferral(
-                    row.reference(),
-                    CaseHeader.url(caller, row.reference()),
-                    LondonTime.format(row.received().day()),
-                    row.found().equals(Optional.of(ListRows.Found.byRelative())),
-                    CaseLinkControls.reasons(caller)))
-        .toList();
-  }
-
-  private static ReferralForm form(Caller caller, String type, FormData formData) {
-    ReviewType wanted = caller.framework().reviews().get(type);
+  private ReferralJourney journey(MemberReferralChannel channel, String type, String draft) {
+    ReviewType wanted = channel.caller().framework().reviews().get(type);
     if (wanted == null || wanted.isMatter()) {
       throw new NotFoundException();
     }
-    return ReferralForm.of(wanted, caller, formData);
+    return new ReferralJourney(
+        drafts,
+        channel,
+        ReferralForm.of(wanted, channel.caller(), FormData.empty()),
+        draft,
+        clock.instant());
   }
 
-  private static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "refer");
+  private MemberReferralChannel channel() {
+    return new MemberReferralChannel(caller(), caseService, listService);
   }
 }

@@ -6,9 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.GuessedMeanings;
 import org.candour.domain.criteria.Meaning;
@@ -23,11 +21,9 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.family.FamilyQuestions;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question;
 
 /**
  * The family and household on a referral form. Each relative is described by their relationship to
@@ -35,7 +31,7 @@ import org.candour.web.common.form.Question;
  */
 record ReferralFamilyForm(Framework framework, FormData submitted) {
   static final int SLOTS = 25;
-  private static final String SUBJECT = "subject-";
+  static final String SUBJECT = "subject-";
 
   /** The details that the form asks about each relative, by what they mean. */
   private static final Map<Meaning, String> DETAILS =
@@ -56,25 +52,29 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   private static final List<Field> RELATIVE_FIELDS =
       FamilyFields.ofRelative(List.of()).stream()
           .filter(
-              field -> DETAILS.containsValue(field.id()) || field.id().equals(FamilyFields.DIED_ON))
+              field ->
+                  DETAILS.containsValue(field.id())
+                      || field.id().equals(FamilyFields.DIED_ON)
+                      || field.id().equals(FamilyFields.DO_NOT_CONTACT))
           .toList();
 
   static String prefix(int number) {
     return Family.relativeId(number) + "-";
   }
 
-  private List<Field> subjectFields() {
-    return FamilyFields.ofSubject(framework).stream()
-        .filter(field -> !field.id().equals(FamilyFields.DO_NOT_CONTACT))
-        .toList();
+  static Field detail(String id) {
+    return RELATIVE_FIELDS.stream()
+        .filter(field -> field.id().equals(id))
+        .findFirst()
+        .orElseThrow();
   }
 
-  private ReferralLinks links() {
+  ReferralLinks links() {
     return new ReferralLinks(this);
   }
 
   private FormAnswers subject() {
-    return FormAnswers.read(SUBJECT, subjectFields(), submitted);
+    return FormAnswers.read(SUBJECT, FamilyFields.ofSubject(framework), submitted);
   }
 
   FormAnswers slot(int number) {
@@ -141,9 +141,23 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
     List<Map<String, Value>> rows =
         filledSlots()
             .limit(field.maxRows())
-            .mapToObj(number -> row(field, links().described(number)))
+            .mapToObj(number -> row(field, forPolicyList(number)))
             .toList();
     return new FormAnswers(Map.of(field.id(), new Value.Rows(rows)), List.of());
+  }
+
+  /**
+   * An unsafe address is protected in the family's details, and others may live there too, so no
+   * address is then copied.
+   */
+  private Map<String, Value> forPolicyList(int number) {
+    Map<String, Value> details = links().described(number);
+    if (submitted.fields().keySet().stream()
+        .anyMatch(
+            name -> name.endsWith(FamilyFields.DO_NOT_CONTACT) && submitted.is(name, "yes"))) {
+      details.remove(FamilyFields.ADDRESS);
+    }
+    return details;
   }
 
   private static FormAnswers error(Field field, String message) {
@@ -189,7 +203,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                 errors.add(
                     FieldError.input(
                         prefix(number) + FamilyFields.NAME,
-                        "Enter a name or select a relationship for person " + number));
+                        "Enter a name or select a relationship for this person"));
               }
               if (!relative.isUnborn()
                   && relative
@@ -200,9 +214,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                 errors.add(
                     FieldError.input(
                         prefix(number) + FamilyFields.BORN,
-                        "The date of birth of person "
-                            + number
-                            + " must be today or in the past. If it is a due date, select “Unborn”"));
+                        "The date of birth must be today or in the past. If it is a due date, select “Unborn”"));
               }
             });
     return errors;
@@ -219,53 +231,5 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                 FieldError.input(
                     prefix + FamilyFields.DIED_ON,
                     "The date of death must be today or in the past"));
-  }
-
-  /** Returns the answers for the check page, without the questions that were left blank. */
-  List<AnswerLine> summary() {
-    Map<String, Value> subject = subject().values();
-    List<AnswerLine> lines =
-        new ArrayList<>(
-            AnswerLine.of(
-                FamilyFields.ofSubject().stream()
-                    .filter(field -> subject.containsKey(field.id()))
-                    .toList(),
-                subject));
-    for (int number : filledSlots().toArray()) {
-      Map<String, Value> details = slot(number).values();
-      lines.add(
-          new AnswerLine(
-              "Person " + number,
-              RELATIVE_FIELDS.stream()
-                      .flatMap(
-                          field ->
-                              Stream.ofNullable(details.get(field.id()))
-                                  .map(value -> field.label() + ": " + field.displayText(value)))
-                      .collect(Collectors.joining(". "))
-                  + links().whose(number).map(". Relative of: "::concat).orElse("")));
-    }
-    return lines;
-  }
-
-  ReferralPage.FamilySection section(
-      Optional<Question> question, ReferralSubjectsForm subjects, List<FieldError> errors) {
-    int last =
-        IntStream.concat(filledSlots(), IntStream.rangeClosed(1, SLOTS).filter(subjects::isSubject))
-            .max()
-            .orElse(0);
-    return new ReferralPage.FamilySection(
-        FamilyQuestions.of(SUBJECT, subjectFields(), submitted, errors),
-        !subject().values().isEmpty(),
-        IntStream.rangeClosed(1, SLOTS)
-            .mapToObj(
-                number ->
-                    new ReferralPage.RelativeSlot(
-                        number,
-                        number <= last,
-                        FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors),
-                        links().question(number, errors).stream().toList(),
-                        subjects.questions(number, errors)))
-            .toList(),
-        question.stream().toList());
   }
 }

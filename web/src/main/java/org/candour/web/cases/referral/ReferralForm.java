@@ -22,6 +22,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
@@ -29,19 +30,21 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.DateWarnings;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.LastEditor;
 import org.candour.web.common.form.Question;
@@ -58,7 +61,10 @@ record ReferralForm(
     Optional<Caller> user,
     FormData formData,
     Optional<CaseView> into) {
-  private static final Control<EventTime> RECEIVED =
+  static final String NOT_SAVED =
+      "Your answer will not be saved, because this question does not apply to this referral.";
+
+  static final Control<EventTime> RECEIVED =
       Control.dateTime("happened", "The date it happened")
           .onlyIf(data -> data.is("basis", "report"));
 
@@ -75,9 +81,13 @@ record ReferralForm(
     return user.orElseThrow();
   }
 
-  /** Checks the relatives and further subjects. */
-  List<FieldError> familyErrors(Instant now) {
-    List<FieldError> errors = new ArrayList<>();
+  /** Checks the whole of a referral that opens a new case. */
+  List<FieldError> allErrors(Instant now) {
+    List<FieldError> errors = new ArrayList<>(errors());
+    if (user.isPresent()) {
+      errors.addAll(CommandOptionFields.validate(formData));
+      errors.addAll(CaseLinkControls.errorsInReferral(formData));
+    }
     family().ifPresent(family -> errors.addAll(family.errors(LondonTime.dayOf(now))));
     subjects().ifPresent(subjects -> errors.addAll(subjects.errors(now)));
     return errors;
@@ -89,7 +99,7 @@ record ReferralForm(
   }
 
   /**
-   * Returns the flow of this submission.
+   * Returns the flow of the single page that opens another review in a case.
    *
    * @param typesUrl the page on which the review type was chosen
    * @param warnings finds what the check page warns of
@@ -125,14 +135,11 @@ record ReferralForm(
             knownLines(),
             into.map(view -> CaseHeader.url(view.caller(), view.reference()) + "/facts").orElse(""),
             fields().stream().map(field -> factQuestion(field, errors)).toList(),
-            merge().shown(),
+            edits().shown(),
             dateWarnings().asked());
     List<Question> questions =
-        type.referral().askedQuestions().stream()
-            .filter(asked -> !isFamilyQuestion(asked) && !isFact(asked))
-            .map(asked -> question(asked, errors))
-            .toList();
-    Optional<Question> aboutFamily = familyQuestion().map(asked -> question(asked, errors));
+        ownQuestions().stream().map(asked -> question(asked, errors)).toList();
+
     return new ReferralPage(
         type.name(),
         caseTitle(),
@@ -141,11 +148,7 @@ record ReferralForm(
         ReasonView.of(type.referral().rule()),
         referrer().section(),
         details,
-        questions,
-        family()
-            .map(family -> family.section(aboutFamily, subjects().orElseThrow(), errors))
-            .stream()
-            .toList());
+        questions);
   }
 
   ReferralCheckPage checkPage(String typesUrl, ReferralCheckPage.Warnings warnings) {
@@ -154,13 +157,36 @@ record ReferralForm(
         caseTitle(),
         typesUrl + Urls.of(type.id()),
         warnings,
+        cautions(),
         answers(),
-        Stream.concat(
-                family().map(ReferralFamilyForm::summary).stream(),
-                subjects().map(ReferralSubjectsForm::summary).stream())
-            .flatMap(List::stream)
-            .toList(),
         knownLines());
+  }
+
+  /** Returns what the policy warns of in these answers, which does not stop the referral. */
+  List<String> cautions() {
+    return type
+        .referral()
+        .warningsFor(subjects().map(ReferralSubjectsForm::facts).orElseGet(this::allFacts))
+        .stream()
+        .map(ReferralWarning::advice)
+        .toList();
+  }
+
+  ReferralForm with(FormData answers) {
+    return new ReferralForm(type, framework, user, answers, into);
+  }
+
+  /** Returns the questions that neither a case detail nor the family answers. */
+  List<PathwayQuestion> ownQuestions() {
+    return type.referral().askedQuestions().stream()
+        .filter(asked -> !isFamilyQuestion(asked) && !isFact(asked))
+        .toList();
+  }
+
+  /** The form shows conditional questions before it knows whether they apply. */
+  List<PathwayQuestion> inapplicable() {
+    List<PathwayQuestion> applicable = questions();
+    return ownQuestions().stream().filter(asked -> !applicable.contains(asked)).toList();
   }
 
   private String caseTitle() {
@@ -186,7 +212,7 @@ record ReferralForm(
   }
 
   /** Returns the framework's own question about the family, if the family part answers it. */
-  private Optional<PathwayQuestion> familyQuestion() {
+  Optional<PathwayQuestion> familyQuestion() {
     return questions().stream().filter(this::isFamilyQuestion).findFirst();
   }
 
@@ -236,7 +262,7 @@ record ReferralForm(
     return fields().stream().anyMatch(f -> f.id().equals(fact)) ? FormAnswers.FACT + fact : "";
   }
 
-  private Question factQuestion(Field field, List<FieldError> errors) {
+  Question factQuestion(Field field, List<FieldError> errors) {
     Field fact = into.map(view -> new SubjectStorage(view).labelled(field)).orElse(field);
     String name = FormAnswers.FACT + fact.id();
     if (decidesEligibility(fact)) {
@@ -286,7 +312,7 @@ record ReferralForm(
         .toList();
   }
 
-  private Question question(PathwayQuestion question, List<FieldError> errors) {
+  Question question(PathwayQuestion question, List<FieldError> errors) {
     return Question.of(
         FormAnswers.ANSWER + question.field().id(),
         question.field(),
@@ -300,8 +326,8 @@ record ReferralForm(
    * Returns the facts to ask for, in framework order. Known facts are omitted, unless another user
    * recorded them while this form was being filled in.
    */
-  private List<Field> fields() {
-    List<Field> written = merge().editedFields();
+  List<Field> fields() {
+    List<Field> written = edits().editedFields();
     return referralFacts().filter(f -> !isKnown(f) || written.contains(f)).toList();
   }
 
@@ -310,8 +336,8 @@ record ReferralForm(
     return referralFacts().filter(f -> !asked.contains(f)).toList();
   }
 
-  private FormMerge merge() {
-    return new FormMerge(
+  private EditedAnswers edits() {
+    return new EditedAnswers(
         FormAnswers.FACT, referralFacts().toList(), knownFacts().values(), formData);
   }
 
@@ -320,11 +346,11 @@ record ReferralForm(
    * its answer.
    */
   List<FieldError> concurrentEdits() {
-    return into.map(view -> merge().conflicts(field -> new LastEditor(view).on(field.id())))
+    return into.map(view -> edits().conflicts(field -> new LastEditor(view).on(field.id())))
         .orElse(List.of());
   }
 
-  private DateWarnings dateWarnings() {
+  DateWarnings dateWarnings() {
     return new DateWarnings(
         FormAnswers.FACT, framework, allFacts(), facts().values().keySet(), formData);
   }
@@ -335,9 +361,13 @@ record ReferralForm(
     return new Facts(all).meaning(framework.meanings());
   }
 
+  /** A user can still send a fact that an earlier version of the policy asked for. */
   private Stream<Field> referralFacts() {
     return framework.facts().values().stream()
-        .filter(f -> type.referral().facts().contains(f.id()));
+        .filter(
+            f ->
+                type.referral().facts().contains(f.id())
+                    || (user.isPresent() && !formData.text(FormAnswers.FACT + f.id()).isEmpty()));
   }
 
   private Facts knownFacts() {
@@ -351,7 +381,7 @@ record ReferralForm(
         .isPresent();
   }
 
-  private ReferrerForm referrer() {
+  ReferrerForm referrer() {
     return new ReferrerForm(framework, type, user, formData);
   }
 
@@ -391,7 +421,7 @@ record ReferralForm(
 
   private static String ownField(String field) {
     return switch (field) {
-      case "agency", "why", "happened" -> field;
+      case "agency", "file", "why", "happened" -> field;
       default -> Referrer.field(field).map(Field::id).orElse("");
     };
   }
@@ -403,23 +433,12 @@ record ReferralForm(
         AnswerLine.of(
             questions().stream()
                 .filter(question -> !isFact(question))
-                .filter(
-                    question ->
-                        !isFamilyQuestion(question) || family().orElseThrow().relatives().isEmpty())
                 .map(PathwayQuestion::field)
                 .toList(),
             questionAnswers().values()));
-    // The form shows conditional questions before it knows whether they apply.
-    List<PathwayQuestion> applicable = questions();
-    type.referral().askedQuestions().stream()
-        .filter(question -> !applicable.contains(question) && !isFact(question))
+    inapplicable().stream()
         .filter(question -> !formData.text(FormAnswers.ANSWER + question.field().id()).isEmpty())
-        .forEach(
-            question ->
-                lines.add(
-                    new AnswerLine(
-                        question.field().label(),
-                        "Your answer will not be saved, because this question does not apply to this referral.")));
+        .forEach(question -> lines.add(new AnswerLine(question.field().label(), NOT_SAVED)));
     RECEIVED
         .find(formData)
         .ifPresent(when -> lines.add(new AnswerLine("Received", when.displayText())));

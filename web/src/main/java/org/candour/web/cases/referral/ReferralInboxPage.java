@@ -43,7 +43,8 @@ public record ReferralInboxPage(
               .orElse("");
       String status =
           switch (row.state()) {
-            case WAITING -> "Waiting for a decision";
+            case WAITING ->
+                "Waiting for a decision" + (row.held() ? ", and under a legal hold" : "");
             case ACCEPTED -> "Accepted" + decided;
             case DECLINED -> "Declined" + decided + (row.held() ? ", and under a legal hold" : "");
             case ERASED -> "Declined" + decided + ", and since erased";
@@ -65,7 +66,7 @@ public record ReferralInboxPage(
       ReferralInbox inbox, Map<String, String> senders, PrivacyNotice notice) {
     Caller caller = inbox.caller();
     String url = ReferralUrls.inbox(caller);
-    // The other lists are reached from the retention page.
+    // The other lists have no tab, because the retention page has their referrals.
     List<Link> tabs =
         Stream.of(
                 ReferralInbox.Filter.WAITING,

@@ -1,26 +1,25 @@
 package org.candour.web.cases.referral;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.candour.application.cases.family.SubjectStorage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
-import org.candour.web.common.form.Question;
 
 /** Asks whose relative each person on a referral is, once it has more than one subject. */
 record ReferralLinks(ReferralFamilyForm family) {
-  private static String control(int number) {
+  static String control(int number) {
     return ReferralFamilyForm.prefix(number) + FamilyFields.RELATED_TO;
   }
 
@@ -28,26 +27,43 @@ record ReferralLinks(ReferralFamilyForm family) {
     return new FamilyMember("", family.slot(number).values());
   }
 
-  /**
-   * Returns the subjects to choose from, by their number on the form; none if there is no choice.
-   */
-  private List<Option> choices(int number) {
-    List<Option> subjects =
-        IntStream.rangeClosed(1, ReferralFamilyForm.SLOTS)
-            .filter(
-                other ->
-                    other != number
-                        && family.submitted().is(ReferralSubjectsForm.checkbox(other), "yes")
-                        && !person(other).details().isEmpty())
-            .mapToObj(
-                other ->
-                    new Option(
-                        Integer.toString(other),
-                        person(other).displayName() + " (person " + other + ")"))
-            .toList();
-    return subjects.isEmpty() || person(number).links().isEmpty()
-        ? List.of()
-        : Stream.concat(Stream.of(new Option("0", referredName())), subjects.stream()).toList();
+  /** Returns the subjects other than this person, by their number on the form. */
+  List<Option> subjects(int number) {
+    return IntStream.rangeClosed(0, ReferralFamilyForm.SLOTS)
+        .filter(other -> other != number)
+        .filter(
+            other ->
+                other == 0
+                    || (family.submitted().is(ReferralSubjectsForm.checkbox(other), "yes")
+                        && !person(other).details().isEmpty()))
+        .mapToObj(other -> new Option(Integer.toString(other), name(other)))
+        .toList();
+  }
+
+  /** Returns what to call a person. The first subject's number is 0. */
+  String name(int number) {
+    return number == 0 ? referredName() : person(number).name().orElse("Name not known");
+  }
+
+  /** Whether they are said to be the relative of a further subject, who may have been removed. */
+  private boolean pointsBeyondFirst(int number) {
+    return !Set.of("", "0").contains(family.submitted().text(control(number)));
+  }
+
+  private boolean needsChoice(int number) {
+    return !person(number).links().isEmpty()
+        && (subjects(number).size() > 1 || pointsBeyondFirst(number));
+  }
+
+  /** Returns a relationship such as "Elsie Barrow’s daughter", if one is given. */
+  Optional<String> relationship(int number) {
+    Optional<String> whose = needsChoice(number) ? whose(number) : Optional.of(referredName());
+    return person(number).links().stream()
+        .findFirst()
+        .map(
+            link ->
+                whose.map(name -> name + "’s ").orElse("")
+                    + link.relationship().label().toLowerCase(Locale.ROOT));
   }
 
   private String referredName() {
@@ -60,8 +76,9 @@ record ReferralLinks(ReferralFamilyForm family) {
   }
 
   private Optional<Option> chosen(int number) {
-    return choices(number).stream()
-        .filter(choice -> family.submitted().is(control(number), choice.id()))
+    return subjects(number).stream()
+        .filter(
+            choice -> needsChoice(number) && family.submitted().is(control(number), choice.id()))
         .findFirst();
   }
 
@@ -101,30 +118,17 @@ record ReferralLinks(ReferralFamilyForm family) {
   }
 
   List<FieldError> errors() {
-    return family
-        .filledSlots()
-        .filter(number -> !choices(number).isEmpty() && chosen(number).isEmpty())
-        .mapToObj(
-            number ->
-                FieldError.input(control(number), "Select whose relative person " + number + " is"))
-        .toList();
-  }
-
-  Optional<Question> question(int number, List<FieldError> errors) {
-    return Optional.of(choices(number))
-        .filter(choices -> !choices.isEmpty())
-        .map(
-            choices ->
-                new Field(
-                    FamilyFields.RELATED_TO,
-                    "Whose relative are they?",
-                    Optional.empty(),
-                    FieldKind.CHOICE,
-                    choices,
-                    true))
-        .map(
-            field ->
-                Question.of(
-                    control(number), field, Optional.empty(), false, family.submitted(), errors));
+    List<FieldError> errors = new ArrayList<>();
+    for (int number : family.filledSlots().toArray()) {
+      if (needsChoice(number) && chosen(number).isEmpty()) {
+        errors.add(FieldError.input(control(number), "Select whose relative this person is"));
+      } else if (pointsBeyondFirst(number) && person(number).links().isEmpty()) {
+        errors.add(
+            FieldError.input(
+                ReferralFamilyForm.prefix(number) + FamilyFields.RELATIONSHIP,
+                "Select how this person is related"));
+      }
+    }
+    return errors;
   }
 }

@@ -4,14 +4,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -19,11 +14,8 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
-import org.candour.web.cases.family.FamilyQuestions;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
-import org.candour.web.common.form.Question;
 
 /** The part of a referral that makes some of the people it lists subjects too. */
 record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts ofCase) {
@@ -31,7 +23,7 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
     return ReferralFamilyForm.prefix(number) + "subject";
   }
 
-  private static String prefix(int number) {
+  static String prefix(int number) {
     return ReferralFamilyForm.prefix(number) + FormAnswers.FACT;
   }
 
@@ -40,7 +32,7 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
   }
 
   /** Of the facts about the incident, only dates are asked again. */
-  private List<Field> fields() {
+  List<Field> fields() {
     return subjectFields().askedBy(List.of(type)).stream()
         .filter(
             field ->
@@ -56,12 +48,6 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
 
   boolean isSubject(int number) {
     return family.submitted().is(checkbox(number), "yes");
-  }
-
-  private boolean isStarted(int number) {
-    return isSubject(number)
-        || !answers(number).errors().isEmpty()
-        || !FamilyQuestions.known(answers(number).values()).isEmpty();
   }
 
   /** Returns each subject's answers by their index among the relatives. */
@@ -95,7 +81,7 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
       return List.of(
           FieldError.input(
               ReferralFamilyForm.prefix(number) + FamilyFields.NAME,
-              "Enter a name or select a relationship for person " + number));
+              "Enter a name or select a relationship for this person"));
     }
     FormAnswers answers = answers(number);
     List<FieldError> errors = new ArrayList<>(answers.errors());
@@ -114,63 +100,5 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
     SubjectFields.refusal(List.of(type), facts)
         .ifPresent(reason -> errors.add(FieldError.of(reason, checkbox(number))));
     return errors;
-  }
-
-  /**
-   * Returns a line for each subject, and for each person whose answers are left out, for the check
-   * page.
-   */
-  List<AnswerLine> summary() {
-    return family
-        .filledSlots()
-        .filter(this::isStarted)
-        .mapToObj(
-            number ->
-                isSubject(number)
-                    ? new AnswerLine("Person " + number + " is also a subject", summary(number))
-                    : new AnswerLine(
-                        "Person " + number + " is not a subject",
-                        "What you entered about their harm and dates will not be recorded"))
-        .toList();
-  }
-
-  private String summary(int number) {
-    Map<String, Value> values = answers(number).values();
-    String given =
-        fields().stream()
-            .flatMap(
-                field ->
-                    Stream.ofNullable(values.get(field.id()))
-                        .map(value -> field.label() + ": " + field.displayText(value)))
-            .collect(Collectors.joining(". "));
-    return given.isEmpty() ? "No harm or dates given" : given;
-  }
-
-  ReferralPage.SubjectQuestions questions(int number, List<FieldError> errors) {
-    return new ReferralPage.SubjectQuestions(
-        checkbox(number),
-        isStarted(number),
-        questions(number, false, errors),
-        questions(number, true, errors),
-        fields().stream().noneMatch(field -> field.meaning() == Meaning.SUBJECT_DEATH));
-  }
-
-  private List<Question> questions(int number, boolean shared, List<FieldError> errors) {
-    return fields().stream()
-        .filter(field -> SubjectFields.isShared(field) == shared)
-        .map(
-            field ->
-                Question.of(
-                    prefix(number) + field.id(),
-                    field,
-                    Optional.empty(),
-                    !shared
-                        && field.meaning() != Meaning.INCIDENT_DATE
-                        && type.onlyWhen().stream()
-                            .flatMap(Criterion::factIds)
-                            .noneMatch(field.id()::equals),
-                    family.submitted(),
-                    errors))
-        .toList();
   }
 }

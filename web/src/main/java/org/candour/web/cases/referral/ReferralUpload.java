@@ -47,6 +47,13 @@ final class ReferralUpload implements ReferralFileStore.Uploads {
     }
   }
 
+  boolean hasFile() {
+    return current
+        .flatMap(MultipartReader.Part::fileName)
+        .filter(name -> !name.isEmpty())
+        .isPresent();
+  }
+
   FormData answers() {
     return new FormData(fields);
   }

@@ -30,6 +30,7 @@ public class SignedOutReferralFilter implements ContainerRequestFilter {
     if (resource == null
         || !ReferralController.class.equals(resource.getResourceClass())
         || !request.getMethod().equals(HttpMethod.GET)
+        || request.getUriInfo().getPathParameters().containsKey("draft")
         || !isVisitor(request)) {
       return;
     }

@@ -79,7 +79,7 @@ final class AgencyOptionsBuilder {
   }
 
   private AgencyOption.Group group(String agency, Framework version, boolean askable) {
-    String name = version.register().agencyName(agency);
+    String name = Organisation.groupName(version.register(), agency);
     List<AgencyOption> itself =
         askable && !target.asked().contains(agency)
             ? List.of(option(agency, name, false))
@@ -119,7 +119,9 @@ final class AgencyOptionsBuilder {
         AgencyRequestForm.AGENCIES + (count > 1 ? "-" + count : ""),
         agency,
         name,
-        hint(contacts, organisation, needsContact),
+        contacts.isEmpty() && directory.find(agency).flatMap(Organisation::referrer).isPresent()
+            ? "Its contact details came from the public form. Check them, because that person will be invited to this case"
+            : hint(contacts, organisation, needsContact),
         selected.contains(agency),
         organisation ? List.of() : known.map(this::candidates).orElse(List.of()),
         newContact,

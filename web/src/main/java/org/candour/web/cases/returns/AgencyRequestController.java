@@ -73,7 +73,9 @@ public class AgencyRequestController extends AbstractController {
     }
     return requestFlow(
             view, new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()))
-        .show();
+        .show(
+            AgencyRequestForm.withReferrers(
+                organisationService.view(user()).orElseThrow(NotFoundException::new)));
   }
 
   /** Requests or chases returns, according to the {@code do} field. */

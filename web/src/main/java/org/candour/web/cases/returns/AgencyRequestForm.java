@@ -15,6 +15,8 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.people.organisations.DirectoryView;
+import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
@@ -54,6 +56,21 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   /** Returns the inputs for a new contact at an agency. */
   static OrganisationContactFields newContact(String agency, FormData data) {
     return new OrganisationContactFields("new-" + agency + "-", data);
+  }
+
+  /** Proposes its referrer as the contact of each organisation that has none. */
+  static FormData withReferrers(DirectoryView directory) {
+    FormData data = FormData.empty();
+    for (Organisation organisation : directory.organisations()) {
+      if (directory.contactsOf(organisation.id()).isEmpty()) {
+        data =
+            organisation
+                .referrer()
+                .map(newContact(organisation.id(), data)::filledWith)
+                .orElse(data);
+      }
+    }
+    return data;
   }
 
   /** Returns the contacts typed for these agencies. */

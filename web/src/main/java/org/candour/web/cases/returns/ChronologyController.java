@@ -50,7 +50,7 @@ public class ChronologyController extends AbstractController {
   private static final FieldError ENTRY_CHANGED =
       FieldError.input(
           "",
-          "A colleague changed or removed this entry while you had it open. Your version is below. Add it if it is still needed");
+          "This entry was changed or removed in another tab or by someone else. Your version is below. Add it if it is still needed");
 
   private static final int MAX_ATTEMPTS = 4;
 

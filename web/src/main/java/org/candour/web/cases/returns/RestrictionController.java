@@ -6,7 +6,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,12 +53,12 @@ public class RestrictionController extends AbstractReturnController {
   }
 
   @POST
-  public Response restrict(FormData data) {
+  public Response restrict(FormData sent) {
     CaseReturns returns = open();
     return flow(returns)
-        .submit(
-            data,
-            options ->
+        .save(
+            sent,
+            (data, options) ->
                 changes.execute(
                     user(),
                     reference,
@@ -89,25 +88,35 @@ public class RestrictionController extends AbstractReturnController {
   }
 
   private FormFlow flow(CaseReturns returns) {
-    return FormFlow.of(form -> page(returns, form.data())).controls(QUESTIONS, FILES);
+    return FormFlow.of(form -> page(returns, form.data()))
+        .controls(QUESTIONS, FILES)
+        .editing(stored(returns));
+  }
+
+  private FormData stored(CaseReturns returns) {
+    CaseView view = returns.view();
+    AgencyReturn of = find(view);
+    Set<String> questions =
+        RestrictedContent.on(of, Journal.of(view.history()))
+            .map(ReturnEvent.ReturnRestricted::questions)
+            .orElse(Set.of());
+    List<String> files =
+        returns.filesOf(of).stream()
+            .filter(file -> file.state() != FileView.State.ERASED)
+            .map(FileView::sequence)
+            .filter(RestrictedContent.in(view.history()).sequences()::contains)
+            .map(String::valueOf)
+            .toList();
+    return FormData.empty()
+        .with(QUESTIONS.name(), List.copyOf(questions))
+        .with(FILES.name(), files);
   }
 
   private FormPage page(CaseReturns returns, FormData data) {
     CaseView view = returns.view();
     AgencyReturn of = find(view);
-    boolean submitted = !data.fields().isEmpty();
-    Collection<String> questions =
-        submitted
-            ? data.all(QUESTIONS.name())
-            : RestrictedContent.on(of, Journal.of(view.history()))
-                .map(ReturnEvent.ReturnRestricted::questions)
-                .orElse(Set.of());
-    List<String> files =
-        submitted
-            ? data.all(FILES.name())
-            : RestrictedContent.in(view.history()).sequences().stream()
-                .map(String::valueOf)
-                .toList();
+    List<String> questions = data.all(QUESTIONS.name());
+    List<String> files = data.all(FILES.name());
     return new FormPage(
         "returns/restrict.vm",
         CaseHeader.subpage(view, "Restrict answers or files"),

@@ -13,6 +13,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +59,7 @@ public class ReturnController extends AbstractController {
   private static final FieldError UNSEEN_CHANGES =
       FieldError.input(
           "",
-          "A colleague changed this return while you had it open. Their changes and yours are shown below. Check them, then send it again");
+          "This return was changed in another tab or by someone else. Both sets of changes are shown below. Check them, then send it again");
   private static final String NIL = "nil";
 
   @Inject AccessService accessService;
@@ -111,7 +112,9 @@ public class ReturnController extends AbstractController {
     if (nilReturn.isPresent() && view.sent().isEmpty()) {
       return FormFlow.of(form -> nilPage(view, nilReturn.get())).show();
     }
-    return FormFlow.of(form -> page(view, form, FlashMessage.textFor(done))).show();
+    return FormFlow.of(form -> page(view, form, FlashMessage.textFor(done)))
+        .lastSaved(view.saved().stream().map(ReturnView.Saved::at).max(Comparator.naturalOrder()))
+        .show();
   }
 
   private boolean isAuditForm(ReturnView view) {

@@ -22,11 +22,11 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.documents.ReturnContent;
 import org.candour.web.common.form.Control;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FieldFingerprints;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormMerge;
 
 /**
  * The form of an agency's return. It is prefilled with the saved draft, and only changes are
@@ -50,8 +50,8 @@ record ReturnForm(ReturnView view, FormData formData) {
         .toList();
   }
 
-  FormMerge merge() {
-    return new FormMerge(FormAnswers.ANSWER, fields(), view.answers(), formData);
+  EditedAnswers edits() {
+    return new EditedAnswers(FormAnswers.ANSWER, fields(), view.answers(), formData);
   }
 
   /**
@@ -89,7 +89,7 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** Returns an error for each field that a colleague changed while this form was open. */
   List<FieldError> concurrentEdits() {
-    return merge()
+    return edits()
         .conflicts(
             field ->
                 view.saved().stream()
@@ -102,7 +102,7 @@ record ReturnForm(ReturnView view, FormData formData) {
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(concurrentEdits());
     errors.addAll(
-        FormAnswers.read(FormAnswers.ANSWER, merge().editedFields(), formData).errors().stream()
+        FormAnswers.read(FormAnswers.ANSWER, edits().editedFields(), formData).errors().stream()
             .filter(fieldError -> FieldError.messageFor(fieldError.control(), errors).isEmpty())
             .toList());
     return errors;
@@ -121,8 +121,8 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** Returns the changed answers. A cleared answer is represented by empty text. */
   private Map<String, Value> changes() {
-    Map<String, Value> changes = new HashMap<>(merge().changes());
-    merge().cleared().stream()
+    Map<String, Value> changes = new HashMap<>(edits().changes());
+    edits().cleared().stream()
         .filter(view.answers()::containsKey)
         .forEach(field -> changes.put(field, new Value.Text("")));
     return changes;

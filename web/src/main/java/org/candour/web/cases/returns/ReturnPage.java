@@ -219,7 +219,7 @@ public record ReturnPage(
         sections(form, errors),
         DraftChronology.of(view).map(draft -> chronology(draft, form, errors)).stream().toList(),
         DraftChronology.seenVersion(view),
-        form.merge().shown(),
+        form.edits().shown(),
         saved(view));
   }
 
@@ -308,7 +308,7 @@ public record ReturnPage(
 
   /** Groups the questions by option, starting with those that apply to all options. */
   private static List<Section> sections(ReturnForm form, List<FieldError> errors) {
-    FormData shown = form.merge().forRedisplay();
+    FormData shown = form.edits().forRedisplay();
     Map<Set<String>, List<Question>> byOption = new LinkedHashMap<>();
     byOption.put(Set.of(), new ArrayList<>());
     for (PathwayQuestion question : form.view().questions()) {

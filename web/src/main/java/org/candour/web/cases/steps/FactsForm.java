@@ -16,11 +16,11 @@ import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.DateWarnings;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.LastEditor;
 import org.candour.web.common.form.Question;
@@ -62,13 +62,13 @@ record FactsForm(CaseView view, FormData formData) {
     return view.assessment().facts().values();
   }
 
-  private FormMerge merge() {
-    return new FormMerge(FormAnswers.FACT, fields(), known(), formData);
+  private EditedAnswers edits() {
+    return new EditedAnswers(FormAnswers.FACT, fields(), known(), formData);
   }
 
   private FormPage page(List<FieldError> errors) {
-    FormMerge merge = merge();
-    FormData shown = merge.forRedisplay();
+    EditedAnswers edits = edits();
+    FormData shown = edits.forRedisplay();
     List<Question> questions =
         fields().stream()
             .map(
@@ -85,20 +85,20 @@ record FactsForm(CaseView view, FormData formData) {
             back + "/facts",
             back,
             questions,
-            merge.shown(),
+            edits.shown(),
             dateWarnings().asked()));
   }
 
   /** Returns an error for each fact that another user changed while this form was open. */
   private List<FieldError> concurrentEdits() {
-    return merge().conflicts(field -> new LastEditor(view).on(field.id()));
+    return edits().conflicts(field -> new LastEditor(view).on(field.id()));
   }
 
   List<FieldError> errors() {
-    FormMerge merge = merge();
+    EditedAnswers edits = edits();
     List<FieldError> errors = new ArrayList<>(concurrentEdits());
-    errors.addAll(FormAnswers.read(FormAnswers.FACT, merge.editedFields(), formData).errors());
-    errors.addAll(merge.clearedFieldErrors());
+    errors.addAll(FormAnswers.read(FormAnswers.FACT, edits.editedFields(), formData).errors());
+    errors.addAll(edits.clearedFieldErrors());
     errors.addAll(dateWarnings().errors());
     if (errors.isEmpty() && changed().isEmpty()) {
       errors.add(FieldError.input("", "Change at least one of the answers, or cancel"));
@@ -122,6 +122,6 @@ record FactsForm(CaseView view, FormData formData) {
   }
 
   private Map<String, Value> changed() {
-    return merge().changes();
+    return edits().changes();
   }
 }

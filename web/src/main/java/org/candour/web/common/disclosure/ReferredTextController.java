@@ -55,6 +55,12 @@ public class ReferredTextController extends AbstractController {
               .orElse("/meetings");
     }
 
+    /** Returns the page of the case or referral that it matches. */
+    public String matched(ReferredText text) {
+      return base
+          + Urls.of(text.matched().referral() ? "referrals" : "cases", text.matched().reference());
+    }
+
     /** Returns the page on which it is erased. */
     public String erasure(ReferredText text) {
       return base

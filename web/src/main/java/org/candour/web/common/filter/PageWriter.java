@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +26,12 @@ import org.candour.web.common.CsrfField;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.SessionExpiryView;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.StaleFormMerge;
 import org.candour.web.common.rendering.TemplateRenderer;
-import org.candour.web.common.savedforms.EditFormStamper;
+import org.candour.web.common.savedforms.BaselineStamper;
+import org.candour.web.common.savedforms.ConflictNotice;
+import org.candour.web.common.savedforms.DraftFilter;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.common.savedforms.FormDrafts;
 import org.candour.web.common.savedforms.FormInputRestorer;
@@ -76,10 +81,15 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
     model.put("sandbox", SandboxBanner.of(request));
     FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
     model.put("postedTo", SavedForms.urlOf(request));
-    boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
-    String page = EditFormStamper.stamp(templates.render(view.getView(), model), done, request);
+    boolean done = DraftFilter.wasAccepted(request);
+    String page = BaselineStamper.stamp(templates.render(view.getView(), model));
+    if (model.get(FormFlow.UNMERGED) instanceof StaleFormMerge merge) {
+      page = ConflictNotice.addTo(page, request.getRequestURI(), merge, templates);
+    }
     if (model.containsKey("form") && model.get("page") instanceof Page layout && !layout.closed()) {
-      page = drafts.addTo(page, done, request);
+      page =
+          drafts.addTo(
+              page, done, Optional.ofNullable((Instant) model.get(FormFlow.LAST_SAVED)), request);
     }
     page = restorer.refill(page, request);
     page =

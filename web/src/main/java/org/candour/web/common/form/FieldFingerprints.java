@@ -57,18 +57,13 @@ public record FieldFingerprints(Map<String, String> marks) {
             .collect(Collectors.joining(","));
   }
 
-  /** Whether the submitted value equals the displayed one, including when both are blank. */
-  boolean matches(String field, ParsedField parsed) {
-    return parsed.error().isEmpty() && fingerprint(parsed).equals(of(field));
+  /** Returns the fingerprint of a submitted answer. Invalid input equals no stored answer. */
+  static String mark(ParsedField sent) {
+    return sent.error().or(() -> fingerprint(sent)).orElse("");
   }
 
-  /** Whether the field has the same fingerprint in both sets. */
-  boolean agrees(String field, FieldFingerprints other) {
-    return of(field).equals(other.of(field));
-  }
-
-  private Optional<String> of(String field) {
-    return Optional.ofNullable(marks.get(field));
+  String mark(Field field) {
+    return marks.getOrDefault(field.id(), "");
   }
 
   private static Optional<String> fingerprint(ParsedField parsed) {

@@ -6,6 +6,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,6 +27,12 @@ public record FormData(MultivaluedMap<String, String> fields) {
   /** Returns empty form data, for a form that has not been submitted. */
   public static FormData empty() {
     return new FormData(new MultivaluedHashMap<>());
+  }
+
+  static FormData of(Map<String, List<String>> values) {
+    FormData data = empty();
+    data.fields.putAll(values);
+    return data;
   }
 
   /** Returns a copy in which a field has this value. */

@@ -1,6 +1,8 @@
 package org.candour.web.common.form;
 
+import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +24,20 @@ import org.candour.web.common.PageResponses;
  * the version tag. Build one for each request.
  */
 public final class FormFlow {
-  /**
-   * Marks a successful response after which the form's draft is kept. It is removed before the
-   * response is sent.
-   */
+  /** Marks a response that leaves answers unsaved. It is removed before the response is sent. */
   public static final String KEEPS_DRAFT = "Candour-Keeps-Draft";
 
-  /** Marks a page with no banner as a success. It too is removed before the response is sent. */
+  /** Marks a page as the answer to a success. It too is removed before the response is sent. */
   public static final String ENDS_DRAFT = "Candour-Ends-Draft";
+
+  /** The hidden field that travels with the answers of a form that saves drafts. */
+  public static final String DRAFT_FIELD = "draft-state";
+
+  /** The page's variable that holds a {@link StaleFormMerge} with conflicts. */
+  public static final String UNMERGED = "unmerged";
+
+  /** The page's variable that holds the time given to {@link #lastSaved}. */
+  public static final String LAST_SAVED = "lastSaved";
 
   private static final int OK = 200;
   private static final int CONFLICT = 409;
@@ -43,6 +51,8 @@ public final class FormFlow {
       reasons -> reasons.stream().map(this::atControl).toList();
   private Optional<Function<FormData, Response>> preview = Optional.empty();
   private Supplier<FormFlow> afterFailure = () -> this;
+  private FormData stored = FormData.empty();
+  private Optional<Instant> lastSaved = Optional.empty();
   private String versionTag = "";
   private boolean versionRequired;
   private boolean acceptsPastEvent;
@@ -94,6 +104,18 @@ public final class FormFlow {
         .refusalAt(CommandOptionFields.HAPPENED.name(), CommandOptionFields.HAPPENED.name());
   }
 
+  /** Gives the form the stored values that it shows, and with which a submission is merged. */
+  public FormFlow editing(FormData values) {
+    stored = values;
+    return this;
+  }
+
+  /** Gives the exact time with which drafts are compared, for values that are in no journal. */
+  public FormFlow lastSaved(Optional<Instant> time) {
+    lastSaved = time;
+    return this;
+  }
+
   /** Gives the form the version tag of what it shows. */
   public FormFlow version(String tag) {
     versionTag = tag;
@@ -137,7 +159,7 @@ public final class FormFlow {
     return this;
   }
 
-  /** Keeps the draft after a success, for a button that records only part of its form. */
+  /** Keeps the draft after a redirect that has saved none of its form, or only part. */
   public static Response keepingDraft(Response response) {
     return Response.fromResponse(response).header(KEEPS_DRAFT, "yes").build();
   }
@@ -148,12 +170,38 @@ public final class FormFlow {
   }
 
   public Response show() {
-    return show(FormData.empty());
+    return show(stored);
   }
 
   /** Shows the form with these values and no errors. */
   public Response show(FormData data) {
     return render(OK, data, List.of(), page);
+  }
+
+  /** Merges a form that is {@link #editing} stored values, and submits the result. */
+  public <T> Response save(
+      FormData sent,
+      BiFunction<FormData, CommandOptions, Outcome<T>> command,
+      String nextUrl,
+      FlashMessage message) {
+    return merge(
+        sent, data -> submit(data, options -> command.apply(data, options), nextUrl, message));
+  }
+
+  /**
+   * Continues with a submission in which each answer that the user left alone has its stored value.
+   * If a colleague has changed the same answer as the user, it shows both instead.
+   */
+  public Response merge(FormData sent, Function<FormData, Response> next) {
+    FormData data = FormBaseline.removedFrom(sent);
+    Optional<FormBaseline> opened = FormBaseline.parse(sent.text(FormBaseline.FIELD));
+    if (opened.isEmpty()) {
+      return next.apply(data);
+    }
+    StaleFormMerge merge = StaleFormMerge.of(opened.get(), data.fields(), stored.fields());
+    return merge.conflicts().isEmpty()
+        ? next.apply(FormData.of(merge.fields()))
+        : render(CONFLICT, stored, List.of(), page, Map.of(UNMERGED, merge));
   }
 
   /** Runs the command if the form is valid, and redirects with a banner. */
@@ -170,7 +218,9 @@ public final class FormFlow {
       FormData data,
       Function<CommandOptions, Outcome<T>> command,
       Function<T, Response> onSuccess) {
-    return ifValid(data, () -> respond(data, command.apply(options(data)), onSuccess));
+    return ifValid(
+        data,
+        () -> respond(data, command.apply(options(data)), onSuccess.andThen(FormFlow::succeeded)));
   }
 
   /**
@@ -187,7 +237,7 @@ public final class FormFlow {
           Outcome<T> outcome = command.apply(options(data));
           return outcome instanceof Outcome.Changed<T> changed
               ? onChanged.apply(changed.current())
-              : respond(data, outcome, onSuccess);
+              : respond(data, outcome, onSuccess.andThen(FormFlow::succeeded));
         });
   }
 
@@ -195,6 +245,9 @@ public final class FormFlow {
    * The same for an action that nothing can refuse, such as a search or the next page of a form.
    */
   public Response ifValid(FormData data, Supplier<Response> action) {
+    if (data.fields().containsKey(FormBaseline.FIELD)) {
+      throw new BadRequestException("A form that edits stored values must be merged first");
+    }
     List<FieldError> errors = checks.stream().flatMap(check -> check.apply(data).stream()).toList();
     if (!errors.isEmpty()) {
       return reject(data, errors);
@@ -225,6 +278,11 @@ public final class FormFlow {
     return render(CONFLICT, data, errors, page);
   }
 
+  /** A redirect needs no mark, and any other status is the failure of a further command. */
+  private static Response succeeded(Response response) {
+    return response.getStatus() == OK ? endingDraft(response) : response;
+  }
+
   private CommandOptions options(FormData data) {
     return CommandOptionFields.options(acceptsPastEvent ? data : data.with("basis", "act"));
   }
@@ -234,7 +292,7 @@ public final class FormFlow {
       return onSuccess.apply(done.result());
     }
     List<FieldError> errors = placement.apply(FailureReasons.of(outcome));
-    FormFlow current = afterFailure.get();
+    FormFlow current = afterFailure.get().editing(stored);
     return outcome instanceof Outcome.Refused<T>
         ? current.reject(data, errors)
         : current.conflict(data, errors);
@@ -246,10 +304,22 @@ public final class FormFlow {
 
   private Response render(
       int status, FormData data, List<FieldError> errors, Function<FormView, FormPage> builder) {
-    FormView form = new FormView(data, errors, versionTag);
+    return render(status, data, errors, builder, Map.of());
+  }
+
+  private Response render(
+      int status,
+      FormData data,
+      List<FieldError> errors,
+      Function<FormView, FormPage> builder,
+      Map<String, Object> more) {
+    FormView form = new FormView(data, errors, versionTag, stored);
     FormPage shown = builder.apply(form);
     Page layout = errors.isEmpty() ? shown.layout() : shown.layout().failing(true);
-    return PageResponses.render(
-        status, shown.template(), Map.of("page", layout, "view", shown.view(), "form", form));
+    Map<String, Object> variables = new HashMap<>(more);
+    variables.putAll(Map.of("page", layout, "view", shown.view(), "form", form));
+    lastSaved.ifPresent(time -> variables.put(LAST_SAVED, time));
+    Response response = PageResponses.render(status, shown.template(), variables);
+    return data.fields().containsKey(DRAFT_FIELD) ? keepingDraft(response) : response;
   }
 }

@@ -12,8 +12,14 @@ import java.util.UUID;
  * @param data what the user sent, or the form's initial values
  * @param versionTag identifies the state that the page shows; empty if the form does not depend on
  *     it
+ * @param stored the values that the form edits, as they are now
  */
-public record FormView(FormData data, List<FieldError> errors, String versionTag) {
+public record FormView(FormData data, List<FieldError> errors, String versionTag, FormData stored) {
+  /** For a form that edits no stored values. */
+  public FormView(FormData data, List<FieldError> errors, String versionTag) {
+    this(data, errors, versionTag, FormData.empty());
+  }
+
   public static FormView empty() {
     return new FormView(FormData.empty(), List.of(), "");
   }
@@ -68,5 +74,10 @@ public record FormView(FormData data, List<FieldError> errors, String versionTag
 
   public ControlView control(String name, Object label, Map<String, Object> settings) {
     return new ControlView(this, name, label, settings);
+  }
+
+  /** Returns the hidden value by which a form that shows these values is merged when it is sent. */
+  public String baseline(FormData shown) {
+    return FormBaseline.of(shown.fields()).serialise();
   }
 }

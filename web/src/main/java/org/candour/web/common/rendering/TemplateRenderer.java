@@ -99,6 +99,7 @@ public class TemplateRenderer {
             ROOT + "common/layout.vm",
             ROOT + "common/parts.vm",
             ROOT + "cases/parts.vm",
+            ROOT + "cases/referral/parts.vm",
             ROOT + "cases/underway/parts.vm",
             ROOT + "charts/parts.vm",
             ROOT + "form/controls.vm",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.candour.application.people.auth.SavedForm;
+import org.candour.web.common.form.FormBaseline;
 
 /**
  * The answers that a draft holds: only those that its author changed. All others follow the record,

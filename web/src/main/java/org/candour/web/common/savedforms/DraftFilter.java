@@ -9,24 +9,21 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Logger;
-import java.util.regex.Pattern;
 import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.CsrfCookie;
-import org.candour.web.common.Page;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormFlow;
 
 /**
  * Deletes the draft of a submitted form that was accepted, and saves the draft of one that was not:
- * refused, previewed or shown again. It runs while a page is still a {@link PageModel}.
+ * refused, previewed or shown again. A form was accepted if {@link FormFlow} says so, or if it is
+ * answered with a redirect that does not keep its draft.
  */
 @Provider
 @Priority(Priorities.USER + 1)
@@ -34,9 +31,7 @@ public class DraftFilter implements ContainerResponseFilter {
 
   private static final Logger LOG = Logger.getLogger(DraftFilter.class.getName());
 
-  /** Redirects that lead to a preview, or say that nothing was saved. */
-  private static final Pattern NOT_ACCEPTED =
-      Pattern.compile("[?&](" + FormInputRestorer.PARAMETER + "=|done=form_unavailable)");
+  private static final String ACCEPTED = DraftFilter.class.getName();
 
   private static final Set<Integer> NOT_ACCEPTED_STATUSES = Set.of(200, 303, 409, 422, 428);
 
@@ -50,6 +45,9 @@ public class DraftFilter implements ContainerResponseFilter {
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     boolean keeps = response.getHeaders().remove(FormFlow.KEEPS_DRAFT) != null;
     boolean ends = response.getHeaders().remove(FormFlow.ENDS_DRAFT) != null;
+    boolean accepted =
+        !keeps && (ends || response.getStatus() == Response.Status.SEE_OTHER.getStatusCode());
+    request.setProperty(ACCEPTED, accepted);
     if (!http.getMethod().equals(HttpMethod.POST)
         || http.getUserPrincipal() == null
         || !http.getRequestURI().startsWith("/p/")) {
@@ -64,7 +62,7 @@ public class DraftFilter implements ContainerResponseFilter {
     }
     PersonId account = new PersonId(http.getUserPrincipal().getName());
     try {
-      if (ends || (isAccepted(response) && !keeps)) {
+      if (accepted) {
         drafts.complete(account, token.get());
       } else if (NOT_ACCEPTED_STATUSES.contains(response.getStatus())) {
         drafts.save(account, form.orElseThrow());
@@ -75,15 +73,8 @@ public class DraftFilter implements ContainerResponseFilter {
     }
   }
 
-  private static boolean isAccepted(ContainerResponseContext response) {
-    if (response.getStatus() == Response.Status.SEE_OTHER.getStatusCode()) {
-      return !NOT_ACCEPTED
-          .matcher(String.valueOf(response.getHeaderString(HttpHeaders.LOCATION)))
-          .find();
-    }
-    return response.getStatus() == Response.Status.OK.getStatusCode()
-        && response.getEntity() instanceof PageModel model
-        && model.variables().get("page") instanceof Page page
-        && !page.banner().isEmpty();
+  /** Whether this request's form was accepted, so that its page shows stored values again. */
+  public static boolean wasAccepted(HttpServletRequest request) {
+    return Boolean.TRUE.equals(request.getAttribute(ACCEPTED));
   }
 }

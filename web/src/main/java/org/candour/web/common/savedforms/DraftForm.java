@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.proof.ByteString;
+import org.candour.web.common.form.FormBaseline;
+import org.candour.web.common.form.StaleFormMerge;
 import org.jsoup.nodes.Element;
 
 /**
@@ -120,7 +122,7 @@ record DraftForm(EditForm form, String idPrefix) {
       shown.computeIfAbsent(hidden.attr("name"), name -> new ArrayList<>()).add(hidden.val());
     }
     shown.keySet().removeAll(DraftAnswers.PAGE_STATE);
-    return FormBaseline.of("", shown);
+    return FormBaseline.of(shown);
   }
 
   /** Whether the template has a button of its own that saves without sending. */
@@ -133,35 +135,48 @@ record DraftForm(EditForm form, String idPrefix) {
    * A form's markup with a draft in it.
    *
    * @param changed the fields that now differ from the record
-   * @param conflicts the questions that a colleague has also changed since the draft was begun
+   * @param conflicts the saved answers that the draft replaces, although they changed after it was
+   *     begun
+   * @param older the answers of the draft that are left out, because others have been saved
    * @param left what was typed in fields that the form no longer has
    */
   record Restored(
       String html,
       Set<String> changed,
-      List<StaleFormFilter.Conflict> conflicts,
+      List<ShownAnswer> conflicts,
+      List<ShownAnswer> older,
       List<String> left) {}
 
-  Restored restore(String html, DraftAnswers answers) {
+  /**
+   * Puts a draft in the form. An answer saved since it was begun stays, unless {@code draftWins}.
+   */
+  Restored restore(String html, DraftAnswers answers, boolean draftWins) {
     Map<String, List<String>> current = form.allValues();
     StaleFormMerge merge = StaleFormMerge.of(answers.baseline(), answers.fields(), current);
     Set<String> stored =
         form.values().keySet().stream().map(FormBaseline::questionOf).collect(Collectors.toSet());
+    List<String> conflicts = merge.conflicts().stream().filter(stored::contains).toList();
+    Map<String, List<String>> shown =
+        draftWins
+            ? merge.fields()
+            : new StaleFormMerge(merge.fields(), conflicts).yieldingTo(current);
     Set<String> changed =
         current.keySet().stream()
-            .filter(field -> differs(FormBaseline.questionOf(field), merge.fields(), current))
+            .filter(field -> differs(FormBaseline.questionOf(field), shown, current))
             .collect(Collectors.toSet());
     Set<String> present = new HashSet<>(form.element().select("[name]").eachAttr("name"));
     return new Restored(
-        RefilledForm.ofFields(html, merge.fields()).page(),
+        RefilledForm.ofFields(html, shown).page(),
         changed,
-        merge.conflicts().stream()
-            .filter(stored::contains)
-            .map(
-                question ->
-                    new StaleFormFilter.Conflict(form.label(question), form.answer(question)))
-            .toList(),
+        draftWins ? form.answers(conflicts) : List.of(),
+        draftWins || conflicts.isEmpty()
+            ? List.of()
+            : filled(html, merge.fields()).answers(conflicts),
         answers.textsOutside(present));
+  }
+
+  private static EditForm filled(String html, Map<String, List<String>> fields) {
+    return EditForm.withTextAreaIn(RefilledForm.ofFields(html, fields).page()).get(0);
   }
 
   private static boolean differs(

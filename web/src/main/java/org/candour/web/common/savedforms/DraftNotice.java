@@ -10,6 +10,7 @@ import org.candour.web.common.Link;
  *
  * @param blankUrl shows the form without the draft; empty if the page no longer has the form
  * @param conflicts the questions that a colleague has also changed, with their answers
+ * @param older the draft's answers that are not in the form, because others have been saved
  * @param texts what was typed in fields that are no longer on the page
  * @param others the user's other drafts of the same form
  */
@@ -18,8 +19,10 @@ public record DraftNotice(
     String id,
     String saved,
     String until,
+    String resumeUrl,
     String blankUrl,
-    List<StaleFormFilter.Conflict> conflicts,
+    List<ShownAnswer> conflicts,
+    List<ShownAnswer> older,
     List<String> texts,
     List<Link> others) {
 
@@ -34,17 +37,18 @@ public record DraftNotice(
                         LondonTime.format(other.savedAt()),
                         DraftToken.resumeUrl(other.address(), other.id())))
             .toList();
-    return of(draft, blankUrl, restored.conflicts(), restored.left(), others);
+    return of(draft, blankUrl, restored.conflicts(), restored.older(), restored.left(), others);
   }
 
   static DraftNotice withoutForm(SavedForm draft) {
-    return of(draft, "", List.of(), SavedForms.texts(draft), List.of());
+    return of(draft, "", List.of(), List.of(), SavedForms.texts(draft), List.of());
   }
 
   private static DraftNotice of(
       SavedForm draft,
       String blankUrl,
-      List<StaleFormFilter.Conflict> conflicts,
+      List<ShownAnswer> conflicts,
+      List<ShownAnswer> older,
       List<String> texts,
       List<Link> others) {
     return new DraftNotice(
@@ -52,8 +56,10 @@ public record DraftNotice(
         draft.id(),
         LondonTime.format(draft.savedAt()),
         LondonTime.format(LondonTime.dayOf(draft.until())),
+        DraftToken.resumeUrl(draft.address(), draft.id()),
         blankUrl,
         conflicts,
+        older,
         texts,
         others);
   }

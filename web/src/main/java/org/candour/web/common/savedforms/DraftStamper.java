@@ -12,6 +12,7 @@ import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.web.common.CsrfField;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.FormBaseline;
 import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
@@ -21,11 +22,13 @@ import org.candour.web.common.rendering.TemplateRenderer;
  * @param url the page's URL, without the parameters that select a draft or a banner
  * @param requested the id of the saved form that the URL asks for, or an empty string
  * @param posted the form that this page responds to, if it did not succeed
+ * @param isNewest whether a draft was typed after its form's values were last saved
  */
 record DraftStamper(
     String url,
     String requested,
     Optional<RawPostedForm> posted,
+    Predicate<SavedForm> isNewest,
     CsrfField csrf,
     TemplateRenderer templates) {
 
@@ -116,12 +119,17 @@ record DraftStamper(
       return before + withControls(form, html, new DraftToken(fresh, url, form.baseline()));
     }
     SavedForm draft = chosen.get();
-    DraftForm.Restored restored = form.restore(html, DraftAnswers.of(draft));
-    if (!restored.changed().isEmpty() || !restored.left().isEmpty()) {
+    boolean draftWins = draft.id().equals(requested) || isNewest.test(draft);
+    DraftForm.Restored restored = form.restore(html, DraftAnswers.of(draft), draftWins);
+    if (!restored.older().isEmpty()
+        || !restored.changed().isEmpty()
+        || !restored.left().isEmpty()) {
       notices.add(DraftNotice.restored(draft, restored, own, DraftToken.resumeUrl(url, NO_DRAFT)));
     }
-    DraftToken token =
-        new DraftToken(new Window(fresh.id(), draft.id(), draft.revision()), url, form.baseline());
+    // A window replaces the draft that it continues, which would lose any answers left out.
+    Window window =
+        restored.older().isEmpty() ? new Window(fresh.id(), draft.id(), draft.revision()) : fresh;
+    DraftToken token = new DraftToken(window, url, form.baseline());
     return DraftForm.unfold(
         before + withControls(form, restored.html(), token), before.length(), restored.changed());
   }

@@ -10,6 +10,8 @@ import org.candour.application.people.auth.FormDraftService.Topic;
 import org.candour.application.people.auth.FormDraftService.Window;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.web.common.form.FormBaseline;
+import org.candour.web.common.form.FormFlow;
 
 /**
  * The hidden field that makes a form save a draft. It travels with the answers, through any check
@@ -20,7 +22,7 @@ import org.candour.domain.tenancy.PartnershipId;
  */
 public record DraftToken(Window window, String page, FormBaseline baseline) {
 
-  public static final String FIELD = "draft-state";
+  public static final String FIELD = FormFlow.DRAFT_FIELD;
 
   /** A draft's id is its purpose, a hash of its form, and a random part for its window. */
   static final int PART_LENGTH = 12;
@@ -98,5 +100,10 @@ public record DraftToken(Window window, String page, FormBaseline baseline) {
   String serialise() {
     return String.join(
         ";", window.id(), window.origin(), window.originRevision(), page, baseline.serialise());
+  }
+
+  /** Returns the part of a draft's id that all drafts of its form share. */
+  static String formOf(String id) {
+    return id.substring(0, id.length() - PART_LENGTH);
   }
 }

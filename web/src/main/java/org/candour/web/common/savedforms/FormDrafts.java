@@ -3,6 +3,7 @@ package org.candour.web.common.savedforms;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.notes.FormDraftRow;
 import org.candour.application.people.auth.FormDraftService;
+import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.CsrfCookie;
@@ -35,11 +37,10 @@ public class FormDrafts {
    *
    * @param done whether the page confirms a change, and so shows stored values again
    */
-  public String addTo(String page, boolean done, HttpServletRequest request) {
+  public String addTo(
+      String page, boolean done, Optional<Instant> lastSaved, HttpServletRequest request) {
     String url = pageUrl(request);
-    if (request.getUserPrincipal() == null
-        || !DraftToken.isPage(url)
-        || CurrentPage.isRendering(request)) {
+    if (request.getUserPrincipal() == null || !DraftToken.isPage(url)) {
       return page;
     }
     PersonId account = new PersonId(request.getUserPrincipal().getName());
@@ -47,6 +48,8 @@ public class FormDrafts {
             url,
             requestedId(request),
             FormBodyFilter.postedForm(request).filter(form -> !done),
+            draft ->
+                lastSaved.map(draft.savedAt()::isAfter).orElseGet(() -> isNewest(account, draft)),
             new CsrfField(
                 RawPostedForm.TOKEN, CsrfCookie.ofThisService().currentToken(request).orElse("")),
             templates)
@@ -112,6 +115,15 @@ public class FormDrafts {
 
   /** Deletes the draft of a form that has been accepted. */
   void complete(PersonId account, DraftToken token) {
-    drafts.complete(partnerships.signedIn(token.partnership(), account), token.window());
+    TenantUser user = partnerships.signedIn(token.partnership(), account);
+    drafts.complete(user, token.window());
+    drafts.markSaved(user, DraftToken.formOf(token.window().id()));
+  }
+
+  private boolean isNewest(PersonId account, SavedForm draft) {
+    return drafts.isNewest(
+        partnerships.signedIn(draft.partnership(), account),
+        DraftToken.formOf(draft.id()),
+        draft.id());
   }
 }

@@ -15,6 +15,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.net.URI;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.web.common.HasPreview;
+import org.candour.web.common.form.FormFlow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +45,10 @@ public class PreviewRedirectFilter implements ContainerRequestFilter {
           .ifPresent(
               way ->
                   request.abortWith(
-                      Response.seeOther(URI.create(way.address()))
-                          .header(HttpHeaders.SET_COOKIE, way.cookie())
-                          .build()));
+                      FormFlow.keepingDraft(
+                          Response.seeOther(URI.create(way.address()))
+                              .header(HttpHeaders.SET_COOKIE, way.cookie())
+                              .build())));
     }
   }
 

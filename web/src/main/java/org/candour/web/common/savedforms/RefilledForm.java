@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.web.common.HtmlEscapingHandler;
+import org.candour.web.common.form.FormBaseline;
 
 /**
  * A page with saved input restored into its form.

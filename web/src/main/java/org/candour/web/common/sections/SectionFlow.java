@@ -157,7 +157,7 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   /** Shows both versions. The form takes the latest revision, so that saving again succeeds. */
   private Response conflict(T current, FormData data) {
     String message =
-        "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
+        "This section was saved in another tab or by someone else while you were editing it. Add anything you want to keep from that version to yours, then save again.";
     FormData typed = withSaved(current, data).with(TEXT, data.text(TEXT));
     for (Map.Entry<String, String> answer : answers(data).entrySet()) {
       // A box that the user left empty takes the colleague's answer.

@@ -46,12 +46,13 @@ public class AddItemController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response add(FormData data) {
+  public Response add(FormData sent) {
     BusinessView view = open();
     return flow(view)
-        .submit(
-            data,
-            options -> businessService.execute(user(), body, meeting, ItemForm.add(data), options),
+        .save(
+            sent,
+            (data, options) ->
+                businessService.execute(user(), body, meeting, ItemForm.add(data), options),
             BusinessPages.meetingUrl(view),
             FlashMessage.ITEM_ADDED);
   }

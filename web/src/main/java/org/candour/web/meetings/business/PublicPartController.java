@@ -60,15 +60,16 @@ public class PublicPartController extends AbstractController {
   /** Handles each of the page's forms, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(FormData data) {
+  public Response record(FormData sent) {
     BusinessView view = open();
     return flow(view, "")
+        .editing(PublicPartPage.stored(view, sent.text("do"), sent.text("place")))
         .reloading(() -> flow(open(), ""))
-        .submit(
-            data,
-            options -> execute(data, options),
+        .save(
+            sent,
+            (data, options) -> execute(data, options),
             BusinessPages.meetingUrl(view) + "/public",
-            confirmation(data));
+            confirmation(sent));
   }
 
   private Outcome<BusinessView> execute(FormData data, CommandOptions options) {

@@ -11,6 +11,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormData;
 
 /**
  * View model of a public meeting's stream, questions and publication.
@@ -92,5 +93,21 @@ public record PublicPartPage(
 
   public boolean confirms(MeetingPublication state) {
     return state.awaits(business.caller().user().person()) && !state.outdated();
+  }
+
+  public FormData stored(String form, String place) {
+    return stored(business, form, place);
+  }
+
+  /** Returns the values that one of the page's forms edits, given its hidden fields. */
+  static FormData stored(BusinessView view, String form, String place) {
+    if (form.equals("stream")) {
+      return FormData.empty().with("link", view.stream().orElse(""));
+    }
+    return view.questions().stream()
+        .filter(question -> Long.toString(question.sequence()).equals(place))
+        .findFirst()
+        .map(question -> FormData.empty().with("response", question.response()))
+        .orElseGet(FormData::empty);
   }
 }

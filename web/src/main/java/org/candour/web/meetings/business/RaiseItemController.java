@@ -15,7 +15,6 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -45,14 +44,13 @@ public class RaiseItemController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response raise(FormData data) {
+  public Response raise(FormData sent) {
     return flow()
-        .submit(
-            data,
-            options -> businessService.raise(user(), body, ItemForm.add(data), options),
-            after ->
-                PageResponses.redirectTo(
-                    BodyPage.url(after.caller(), body), FlashMessage.ITEM_RAISED));
+        .save(
+            sent,
+            (data, options) -> businessService.raise(user(), body, ItemForm.add(data), options),
+            BodyPage.url(caller(), body),
+            FlashMessage.ITEM_RAISED);
   }
 
   private FormFlow flow() {

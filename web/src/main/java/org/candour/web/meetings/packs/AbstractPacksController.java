@@ -13,7 +13,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
@@ -95,20 +94,36 @@ public abstract class AbstractPacksController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
   public Response act(@PathParam("number") int number, FormData formData) {
-    TenantUser user = user();
-    boolean note = formData.is("do", "note");
     if (formData.text("note").replace("\r\n", "\n").length() > PackService.MAX_NOTE_LENGTH) {
       throw new BadRequestException(); // The page's field enforces the same limit.
     }
+    if (formData.is("do", "note")) {
+      return noteFlow(number, formData.text("part"))
+          .merge(formData, data -> saveNote(number, data));
+    }
+    PackView view = packs.requestPdf(user(), target(), number).orElseThrow(NotFoundException::new);
+    return PageResponses.redirectTo(layout(view).address() + "/" + number + "?progress=true");
+  }
+
+  private FormFlow noteFlow(int number, String part) {
+    PackView view = packs.view(user(), target(), number).orElseThrow(NotFoundException::new);
+    PackPageLayout layout = layout(view);
+
+    PackPage page = PackPage.of(view, layout, false, isUnsent(view, layout));
+    return FormFlow.of(
+            form -> {
+              require(layout.declareFirst().isEmpty());
+              return new FormPage("packs/pack.vm", layout.page(), page);
+            })
+        .editing(page.storedNote(part));
+  }
+
+  private Response saveNote(int number, FormData data) {
     PackView view =
-        (note
-                ? packs.note(user, target(), number, formData.text("part"), formData.text("note"))
-                : packs.requestPdf(user, target(), number))
+        packs
+            .note(user(), target(), number, data.text("part"), data.text("note"))
             .orElseThrow(NotFoundException::new);
-    String address = layout(view).address() + "/" + number;
-    return note
-        ? PageResponses.redirectTo(address, FlashMessage.NOTED)
-        : PageResponses.redirectTo(address + "?progress=true");
+    return PageResponses.redirectTo(layout(view).address() + "/" + number, FlashMessage.NOTED);
   }
 
   /** Shows the list with any refusals, unless the user has to make their declarations first. */

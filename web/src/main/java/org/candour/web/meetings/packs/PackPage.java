@@ -21,6 +21,7 @@ import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormData;
 
 /**
  * View model of a pack for reading online, with the page numbers of its PDF.
@@ -137,6 +138,18 @@ public record PackPage(
         view.cover().frontSheet(),
         blocks(view.cover().passages(), List.of(), 0, number),
         sections);
+  }
+
+  /** Returns the user's note on a section, as its form shows it. */
+  public FormData storedNote(String key) {
+    return FormData.empty()
+        .with(
+            "note",
+            sections.stream()
+                .filter(section -> section.key().equals(key))
+                .map(Section::note)
+                .limit(1)
+                .toList());
   }
 
   /** Returns the id of the place where the papers for a case start. */

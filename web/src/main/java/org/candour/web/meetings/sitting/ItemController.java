@@ -176,22 +176,25 @@ public class ItemController extends AbstractMeetingController {
   @GET
   @Path("change")
   public Response changeForm() {
-    BusinessView view = open();
-    return ItemForm.flow(() -> changePage(view))
-        .show(ItemForm.prefill(item(view).item().details()));
+    return changeFlow(open()).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("change")
-  public Response change(FormData data) {
+  public Response change(FormData sent) {
     BusinessView view = open();
-    return ItemForm.flow(() -> changePage(view))
-        .submit(
-            data,
-            options -> execute(ItemForm.change(id, data), options),
+    return changeFlow(view)
+        .save(
+            sent,
+            (data, options) -> execute(ItemForm.change(id, data), options),
             url(view),
             FlashMessage.RECORDED);
+  }
+
+  private FormFlow changeFlow(BusinessView view) {
+    return ItemForm.flow(() -> changePage(view))
+        .editing(ItemForm.prefill(item(view).item().details()));
   }
 
   private FormPage changePage(BusinessView view) {

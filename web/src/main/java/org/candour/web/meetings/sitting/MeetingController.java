@@ -15,10 +15,12 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormBaseline;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -73,28 +75,35 @@ public class MeetingController extends AbstractMeetingController {
   /** Records an expected attendee's reply to the invitation. */
   @POST
   @Path("coming")
-  public Response coming(FormData data) {
-    return flowWithRefusalsAt(RsvpPanel.COMES.name())
+  public Response coming(FormData sent) {
+    MeetingScreen screen = load();
+    // The form shows the user's own reply, which has no bearing on another person's.
+    boolean own = sent.is(RsvpPanel.PERSON.name(), user().person().value());
+    return flowWithRefusalsAt(screen, RsvpPanel.COMES.name())
         .controls(RsvpPanel.PERSON, RsvpPanel.COMES)
-        .submit(
-            data,
-            options -> executeNow(RsvpPanel.replyCommand(data)),
-            view -> redirect(view, FlashMessage.INVITATION_ANSWERED));
+        .editing(RsvpPanel.replyOf(screen.view()))
+        .save(
+            own ? sent : FormBaseline.removedFrom(sent),
+            (data, options) -> executeNow(RsvpPanel.replyCommand(data)),
+            MeetingPage.address(screen.view()),
+            FlashMessage.INVITATION_ANSWERED);
   }
 
   /** Sets the venue, length and joining link. */
   @POST
   @Path("link")
-  public Response link(FormData data) {
-    return flowWithRefusalsAt(MeetingControls.LINK.name())
+  public Response link(FormData sent) {
+    MeetingScreen screen = load();
+    MeetingDetails details = screen.view().details();
+    return flowWithRefusalsAt(screen, MeetingControls.LINK.name())
+        .editing(MeetingDetailsFields.stored(details))
         .controls(MeetingControls.PLACE, MeetingControls.LINK)
-        .submit(
-            data,
-            options ->
-                executeNow(
-                    MeetingDetailsFields.command(
-                        MeetingDetailsFields.read(data, open().details()))),
-            view -> redirect(view, FlashMessage.LINKED));
+        .save(
+            sent,
+            (data, options) ->
+                executeNow(MeetingDetailsFields.command(MeetingDetailsFields.read(data, details))),
+            MeetingPage.address(screen.view()),
+            FlashMessage.LINKED);
   }
 
   @GET
@@ -147,8 +156,8 @@ public class MeetingController extends AbstractMeetingController {
     return new MeetingChangeForm(open());
   }
 
-  private FormFlow flowWithRefusalsAt(String control) {
-    return flow(load())
+  private FormFlow flowWithRefusalsAt(MeetingScreen screen, String control) {
+    return flow(screen)
         .refusals(
             reasons -> reasons.stream().map(reason -> FieldError.of(reason, control)).toList());
   }

@@ -42,20 +42,20 @@ public class MailController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    return FormFlow.of(form -> page(caller(), FlashMessage.textFor(done))).show();
+    return flow(caller(), FlashMessage.textFor(done)).show();
   }
 
   /** Saves the user's preference, or sends a failed email again. */
   @POST
-  public Response send(FormData data) {
+  public Response send(FormData sent) {
     Caller caller = caller();
-    return FormFlow.of(form -> page(caller, ""))
+    return flow(caller, "")
         .controls(DAILY)
-        .submit(
-            data,
-            options -> mailService.execute(user(), command(data), options),
+        .save(
+            sent,
+            (data, options) -> mailService.execute(user(), command(data), options),
             MailPage.address(caller),
-            confirmation(caller, data));
+            confirmation(caller, sent));
   }
 
   private static boolean isResend(FormData data) {
@@ -75,15 +75,15 @@ public class MailController extends AbstractController {
     return email.isEnabled(caller) ? FlashMessage.SENT_AGAIN : FlashMessage.NOT_SENT_AGAIN;
   }
 
-  private FormPage page(Caller caller, String banner) {
+  private FormFlow flow(Caller caller, String banner) {
     MailView view = mailService.view(user()).orElseThrow(NotFoundException::new);
     String from =
         email.isEnabled(caller)
             ? config.getOptionalValue("candour.mail.from", String.class).orElse("")
             : "";
-    return new FormPage(
-        "mail/mail.vm",
-        Page.of(caller, MenuSection.WORK, "Emails").withBanner(banner),
-        MailPage.of(view, caller, from));
+    MailPage page = MailPage.of(view, caller, from);
+    Page layout = Page.of(caller, MenuSection.WORK, "Emails").withBanner(banner);
+    return FormFlow.of(form -> new FormPage("mail/mail.vm", layout, page))
+        .editing(FormData.empty().with(DAILY.name(), page.daily() ? "daily" : "each"));
   }
 }

@@ -65,11 +65,7 @@ record NewPartnershipForm(TenantAdminService adminService) {
     Map<String, String> names = new LinkedHashMap<>();
     List<PolicyTemplate> templates = adminService.templates();
     for (PolicyTemplate template : templates) {
-      template
-          .framework()
-          .agencies()
-          .values()
-          .forEach(agency -> names.put(agency.id(), agency.name()));
+      template.framework().localAgencies().forEach(agency -> names.put(agency.id(), agency.name()));
     }
     templates.forEach(
         template -> names.keySet().retainAll(template.framework().agencies().keySet()));

@@ -3,6 +3,7 @@ package org.candour.web.people.organisations;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.NewContact;
+import org.candour.domain.body.Organisation;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -44,5 +45,12 @@ public record OrganisationContactFields(String prefix, FormData form) {
   /** Returns the input that a reason's field, without its own prefix, refers to. */
   public String control(String field) {
     return prefix + (PARTS.contains(field) ? field : "address");
+  }
+
+  /** Returns the form with these details in the inputs. */
+  public FormData filledWith(Organisation.UnconfirmedContact contact) {
+    return form.with(prefix + "name", contact.name())
+        .with(prefix + "address", contact.address())
+        .with(prefix + "telephone", contact.telephone());
   }
 }

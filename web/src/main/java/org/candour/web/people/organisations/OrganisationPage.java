@@ -1,6 +1,8 @@
 package org.candour.web.people.organisations;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.body.Organisation;
@@ -21,6 +23,7 @@ public record OrganisationPage(
     String agency,
     String mailbox,
     String telephone,
+    String referrer,
     boolean archived,
     boolean editable,
     String action,
@@ -44,9 +47,17 @@ public record OrganisationPage(
     return new OrganisationPage(
         organisation.id(),
         organisation.displayName(),
-        caller.framework().register().agencyName(organisation.agency()),
+        Organisation.groupName(caller.framework().register(), organisation.agency()),
         organisation.mailbox().orElse(""),
         organisation.telephone().orElse(""),
+        organisation
+            .referrer()
+            .map(
+                given ->
+                    Stream.of(given.name(), given.address(), given.telephone())
+                        .filter(detail -> !detail.isEmpty())
+                        .collect(Collectors.joining(", ")))
+            .orElse(""),
         organisation.archived(),
         view.canEdit(),
         OrganisationsController.url(caller, organisation.id()),

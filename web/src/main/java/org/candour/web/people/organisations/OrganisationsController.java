@@ -129,7 +129,16 @@ public class OrganisationsController extends AbstractController {
     OrganisationFields fields = new OrganisationFields("", data);
     FormFlow flow = detailsFlow(view, organisation, "", List.of()).refusals(fields::atControls);
     return switch (data.text("do")) {
-      case "change" -> change(flow, id, fields, organisation.archived(), "Details saved.");
+      case "change" ->
+          flow.merge(
+              data,
+              merged ->
+                  change(
+                      flow,
+                      id,
+                      new OrganisationFields("", merged),
+                      organisation.archived(),
+                      "Details saved."));
       case "archive" -> change(flow, id, fields, true, "Organisation archived.");
       case "restore" -> change(flow, id, fields, false, "Organisation restored.");
       default -> addContact(flow, id, fields.contact());
@@ -175,8 +184,7 @@ public class OrganisationsController extends AbstractController {
   private static Response showDetails(
       DirectoryView view, String id, String banner, List<InvitationLinkPage> links) {
     Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
-    return detailsFlow(view, organisation, banner, links)
-        .show(OrganisationPage.withStored(organisation, FormData.empty()));
+    return detailsFlow(view, organisation, banner, links).show();
   }
 
   private static FormFlow detailsFlow(
@@ -186,11 +194,12 @@ public class OrganisationsController extends AbstractController {
       List<InvitationLinkPage> links) {
     Page layout = subpage(view.caller(), organisation.displayName()).withBanner(banner);
     return FormFlow.of(
-        form ->
-            new FormPage(
-                "organisations/organisation.vm",
-                layout,
-                OrganisationPage.of(view, organisation, links)));
+            form ->
+                new FormPage(
+                    "organisations/organisation.vm",
+                    layout,
+                    OrganisationPage.of(view, organisation, links)))
+        .editing(OrganisationPage.withStored(organisation, FormData.empty()));
   }
 
   private static String describe(EnrolledContact contact) {

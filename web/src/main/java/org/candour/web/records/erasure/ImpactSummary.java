@@ -16,6 +16,12 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
   public static ImpactSummary of(ErasureImpact impact) {
     ImpactSummary summary = new ImpactSummary(new ArrayList<>(), new ArrayList<>());
     impact.copies().forEach(summary::describe);
+    impact
+        .otherAreas()
+        .forEach(
+            area ->
+                summary.kept.add(
+                    "Any copy held by " + area + ". Tell that area what you have erased."));
     summary.describe(
         impact.draftReturns(),
         "draft return that has not been sent",
@@ -57,6 +63,7 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
       case PUBLISHED ->
           kept.add(
               copy.label() + ". It is published. To erase it too, withdraw the publication first.");
+      case KEPT -> kept.add(copy.label() + ".");
       case UPLOADED ->
           kept.add(
               copy.label()

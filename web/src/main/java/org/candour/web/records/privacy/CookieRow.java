@@ -25,6 +25,9 @@ public record CookieRow(String name, String purpose, String life) {
       case CSRF ->
           new CookieRow(
               name, "Stops other websites from sending forms in your name.", BROWSER_SESSION);
+      case REFERRAL ->
+          new CookieRow(
+              name, "Finds your unsent answers on the public referral form.", BROWSER_SESSION);
       case SAVED_FORMS ->
           new CookieRow(
               name,

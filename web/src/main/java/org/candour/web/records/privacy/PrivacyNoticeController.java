@@ -96,24 +96,26 @@ public class PrivacyNoticeController extends AbstractController {
   @GET
   @Path("edit")
   public Response form() {
-    PrivacyNotice notice = saved();
-    FormFlow flow = flow(notice);
+    return flow(saved()).show();
+  }
+
+  private static FormData stored(PrivacyNotice notice) {
     FormData stored =
         notice.published() ? FormData.empty().with(PUBLISHED.name(), "yes") : FormData.empty();
     for (PrivacyDetail detail : PrivacyDetail.values()) {
       stored = stored.with(detail.key(), notice.text(detail));
     }
-    return flow.show(stored);
+    return stored;
   }
 
   @POST
   @Path("edit")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(FormData data) {
+  public Response save(FormData sent) {
     return flow(saved())
-        .submit(
-            data,
-            options -> notices.save(user(), command(data), options),
+        .save(
+            sent,
+            (data, options) -> notices.save(user(), command(data), options),
             url(),
             FlashMessage.PRIVACY_NOTICE_SAVED);
   }
@@ -142,7 +144,9 @@ public class PrivacyNoticeController extends AbstractController {
             .withBreadcrumbs(Link.to(PrivacyNoticePage.TITLE, url()));
     List<Control<?>> controls = new ArrayList<>(List.of(PUBLISHED));
     Stream.of(PrivacyDetail.values()).map(PrivacyNoticeController::control).forEach(controls::add);
-    return FormFlow.of(form -> new FormPage("privacy/edit.vm", page, view)).controls(controls);
+    return FormFlow.of(form -> new FormPage("privacy/edit.vm", page, view))
+        .controls(controls)
+        .editing(stored(notice));
   }
 
   private PrivacyNotice saved() {

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.retention.RetentionService;
 import org.candour.application.records.retention.RetentionView;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 public class RetentionListController extends AbstractController {
   @Inject RetentionService retentionService;
   @Inject HistoryService historyService;
-  @Inject ReferralInboxService referralInbox;
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
@@ -41,10 +39,6 @@ public class RetentionListController extends AbstractController {
         "retention/list.vm",
         Page.of(caller, MenuSection.SETTINGS, RetentionListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
-        RetentionListPage.of(
-            all,
-            historyService.countDueForDisposal(caller.user()),
-            filter -> referralInbox.count(caller.user(), filter),
-            caller));
+        RetentionListPage.of(all, historyService.countDueForDisposal(caller.user()), caller));
   }
 }

@@ -3,8 +3,6 @@ package org.candour.web.records.retention;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
-import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.retention.RetainedRecordId;
@@ -29,7 +27,7 @@ public record RetentionListPage(
     String storedData,
     long pastReviews,
     String history,
-    DeclinedReferrals referrals) {
+    String referrals) {
   static final String TITLE = "Retention and legal holds";
 
   /**
@@ -55,6 +53,10 @@ public record RetentionListPage(
         String query = "?who=" + Urls.encode(person.subject());
         return of(row, people + "/person" + query, people + "/retention" + query);
       }
+      if (row.of() instanceof RetainedRecordId.Referral referral) {
+        String page = Urls.of("p", partnership, "referrals", referral.subject());
+        return of(row, page, page + "#retention");
+      }
       String home =
           row.of() instanceof RetainedRecordId.Meeting meeting
               ? Urls.of("p", partnership, "meetings", meeting.body(), meeting.meeting())
@@ -79,20 +81,12 @@ public record RetentionListPage(
     }
   }
 
-  /**
-   * How many declined public referrals are due for disposal or on hold, and where they are listed.
-   */
-  public record DeclinedReferrals(long due, long held, String href) {}
-
   static String url(Caller caller) {
     return Urls.of("p", caller.user().partnership().value(), "retention");
   }
 
-  static RetentionListPage of(
-      RetentionView.Listed all,
-      long pastReviews,
-      ToLongFunction<ReferralInbox.Filter> referrals,
-      Caller caller) {
+  static RetentionListPage of(RetentionView.Listed all, long pastReviews, Caller caller) {
+
     return new RetentionListPage(
         all.set(),
         all.past().stream().map(row -> RecordRow.of(row, caller)).toList(),
@@ -101,9 +95,6 @@ public record RetentionListPage(
         StoredDataForm.url(caller, new ErasureScope.Partnership()),
         pastReviews,
         HistoryListPage.url(caller),
-        new DeclinedReferrals(
-            referrals.applyAsLong(ReferralInbox.Filter.DUE),
-            referrals.applyAsLong(ReferralInbox.Filter.HELD),
-            Urls.of("p", caller.user().partnership().value(), "referrals")));
+        Urls.of("p", caller.user().partnership().value(), "referrals"));
   }
 }

@@ -66,7 +66,7 @@ public class ActionController extends AbstractController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     ActionView view = open();
-    return flow(view, done).show(withOwnerAndDueDate(FormData.empty(), view.action()));
+    return flow(view, done).show();
   }
 
   /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
@@ -128,9 +128,9 @@ public class ActionController extends AbstractController {
 
   private Response submit(
       FormFlow flow, FormData data, Function<FormData, CaseCommand> command, String nextUrl) {
-    return flow.submit(
+    return flow.save(
         data,
-        options -> caseService.execute(user(), reference, command.apply(data), options),
+        (merged, options) -> caseService.execute(user(), reference, command.apply(merged), options),
         nextUrl,
         FlashMessage.RECORDED);
   }
@@ -164,6 +164,7 @@ public class ActionController extends AbstractController {
 
   private FormFlow flow(ActionView view, @Nullable String done) {
     return FormFlow.of(form -> page(view, done))
+        .editing(withOwnerAndDueDate(FormData.empty(), view.action()))
         .refusals(reasons -> reasons.stream().map(ActionController::atControl).toList());
   }
 

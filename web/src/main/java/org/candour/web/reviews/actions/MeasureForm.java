@@ -15,10 +15,10 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 
 /** The form that sets an action's measure of success. */
@@ -34,27 +34,27 @@ record MeasureForm(CaseView view, ActionStatus action) {
   public record View(FormFrame frame, String description, String measure, String fingerprints) {}
 
   FormFlow flow() {
-    return FormFlow.of(form -> page(merge(form.data())))
+    return FormFlow.of(form -> page(edits(form.data())))
         .controls(MEASURE)
-        .check(data -> merge(data).conflicts(field -> "A colleague"));
+        .check(data -> edits(data).conflicts(field -> "A colleague"));
   }
 
   boolean isUnchanged(FormData data) {
-    return merge(data).changes().isEmpty();
+    return edits(data).changes().isEmpty();
   }
 
   ActionCommand.SetMeasure command(FormData data) {
     return new ActionCommand.SetMeasure(action.action(), MEASURE.get(data));
   }
 
-  private FormMerge merge(FormData data) {
+  private EditedAnswers edits(FormData data) {
     Optional<Value> measure =
         action.impact().measure().map(Value::open).filter(Value.Text.class::isInstance);
     Map<String, Value> stored = measure.map(text -> Map.of(QUESTION.id(), text)).orElse(Map.of());
-    return new FormMerge("", List.of(QUESTION), stored, data);
+    return new EditedAnswers("", List.of(QUESTION), stored, data);
   }
 
-  private FormPage page(FormMerge merge) {
+  private FormPage page(EditedAnswers edits) {
     String heading = "Set the measure of success";
     String back = ActionPage.url(view.caller(), view.reference(), action);
     return new FormPage(
@@ -63,7 +63,7 @@ record MeasureForm(CaseView view, ActionStatus action) {
         new View(
             new FormFrame(CaseHeader.name(view), heading, back + "/measure", back),
             action.description().displayText(),
-            merge.forRedisplay().text(MEASURE.name()),
-            merge.shown()));
+            edits.forRedisplay().text(MEASURE.name()),
+            edits.shown()));
   }
 }

@@ -39,7 +39,7 @@ record CostForms(ReviewerSelection selection) {
           new Option(CostKind.INVOICE.name(), "An invoice"),
           new Option(
               CostKind.CREDIT.name(),
-              "A credit: a refund, or part of a commitment that will not be used"));
+              "A credit: a refund, another area’s contribution, or part of a commitment that will not be used"));
   private static final Control<CostKind> KIND =
       required(question("kind", "What are you recording?", KINDS))
           .map(value -> CostKind.valueOf(value.displayText()));

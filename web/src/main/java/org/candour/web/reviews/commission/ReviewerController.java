@@ -76,7 +76,8 @@ public class ReviewerController extends AbstractController {
     CommissionView view = open();
     Optional<ReviewerSelection> found = selection(view);
     if (found.isEmpty()) {
-      return PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE);
+      return FormFlow.keepingDraft(
+          PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE));
     }
     ReviewerSelection selection = found.get();
     return flow(selection, data)

@@ -12,10 +12,10 @@ import org.candour.domain.form.Field;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
@@ -33,14 +33,14 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
   FormFlow flow() {
     return FormFlow.of(this::page)
         .controls(new ContactQuestions(fields()).controls())
-        .check(data -> merge(data).conflicts(field -> "A colleague"));
+        .check(data -> edits(data).conflicts(field -> "A colleague"));
   }
 
   /** Returns the command, or empty if the form changes nothing. */
   Optional<CaseCommand> command(FormData data) {
-    FormMerge merge = merge(data);
-    Map<String, Value> changes = new HashMap<>(merge.changes());
-    merge.cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
+    EditedAnswers edits = edits(data);
+    Map<String, Value> changes = new HashMap<>(edits.changes());
+    edits.cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
     return changes.isEmpty()
         ? Optional.empty()
         : Optional.of(new ContactCommand.ChangeContactDetails(person.id(), changes));
@@ -63,24 +63,24 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
         .toList();
   }
 
-  private FormMerge merge(FormData data) {
+  private EditedAnswers edits(FormData data) {
     Map<String, Value> stored = new HashMap<>(person.details());
     stored.values().removeIf(Value.Erased.class::isInstance);
-    return new FormMerge("", fields(), stored, data);
+    return new EditedAnswers("", fields(), stored, data);
   }
 
   private FormPage page(FormView form) {
     String heading = "Contact details";
     String action = ContactUrls.person(view, person.id()) + "/details";
-    FormMerge merge = merge(form.data());
+    EditedAnswers edits = edits(form.data());
     return new FormPage(
         "contacts/details.vm",
         CaseHeader.subpage(view.caseView(), heading),
         new View(
             new FormFrame(CaseHeader.name(view.caseView()), heading, action, back()),
             ContactLine.title(person),
-            new ContactQuestions(fields()).toView(merge.forRedisplay(), form.errors()),
-            merge.shown(),
+            new ContactQuestions(fields()).toView(edits.forRedisplay(), form.errors()),
+            edits.shown(),
             !person.isPractitioner() && person.detail(ContactFields.POSTAL_ADDRESS).isEmpty()));
   }
 }

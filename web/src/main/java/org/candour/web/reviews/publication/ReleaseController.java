@@ -64,7 +64,8 @@ public class ReleaseController extends AbstractController {
       return PageResponses.redirectTo(PublicationUrls.page(view.caseView()));
     }
     return PrepareReleaseForm.flow(() -> preparePage(view, release))
-        .show(PrepareReleaseForm.initial(view.caseView(), release));
+        .editing(PrepareReleaseForm.initial(view.caseView(), release))
+        .show();
   }
 
   /** Runs the command that the {@code do} field names. */
@@ -111,12 +112,19 @@ public class ReleaseController extends AbstractController {
     };
   }
 
-  private Response prepare(FormData data) {
-    return submit(
-        PrepareReleaseForm.flow(this::currentPreparePage),
-        data,
-        PrepareReleaseForm.command(review, step, data),
-        FlashMessage.RELEASE_PREPARED);
+  private Response prepare(FormData sent) {
+    PublicationView view = view();
+    FormFlow flow =
+        PrepareReleaseForm.flow(this::currentPreparePage)
+            .editing(PrepareReleaseForm.initial(view.caseView(), release(view)));
+    return flow.merge(
+        sent,
+        data ->
+            submit(
+                flow,
+                data,
+                PrepareReleaseForm.command(review, step, data),
+                FlashMessage.RELEASE_PREPARED));
   }
 
   private FormPage currentPreparePage() {

@@ -46,28 +46,31 @@ public class LetterheadController extends AbstractController {
 
   @GET
   public Response form(@QueryParam("done") @Nullable String done) {
-    Caller caller = manager();
+    return flow(manager(), done).show();
+  }
+
+  private FormFlow flow(Caller caller, @Nullable String done) {
     LetterheadRow saved = saved();
     FormData initial =
         FormData.empty()
             .with(ADDRESS.name(), saved.address())
             .with(TELEPHONE.name(), saved.telephone())
             .with(EMAIL.name(), saved.email());
-    return FormFlow.of(form -> page(caller, saved, done)).show(initial);
+    return FormFlow.of(form -> page(caller, saved, done)).editing(initial);
   }
 
   @POST
   @AcceptsFileUpload
   @MaxBodySize(LetterheadService.MAX_LOGO_BYTES + 64 * 1024)
   @Heavy
-  public Response save(FormData data) {
+  public Response save(FormData sent) {
     Caller caller = manager();
-    return FormFlow.of(form -> page(caller, saved(), null))
+    return flow(caller, null)
         .controls(ADDRESS, TELEPHONE, EMAIL)
         .refusalAt("logo", "logo")
-        .submit(
-            data,
-            options -> update(data),
+        .save(
+            sent,
+            (data, options) -> update(data),
             LetterheadPage.url(caller),
             FlashMessage.LETTERHEAD_SAVED);
   }

@@ -2,6 +2,7 @@ package org.candour.web.work.worklist;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.candour.application.cases.returns.PendingReturnApproval;
+import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.policy.DraftView;
@@ -232,21 +234,36 @@ public class AttentionLinks {
   }
 
   /** Links to the only referral that is waiting, or else to the list. */
-  private static List<Link> publicReferrals(Caller caller, List<PublicReferralRow> waiting) {
-    if (waiting.isEmpty()) {
-      return List.of();
+  private static List<Link> publicReferrals(Caller caller, ReferralAccess.Tasks tasks) {
+    String home = Urls.of("p", caller.user().partnership().value());
+    List<Link> links = new ArrayList<>();
+    if (!tasks.toDecide().isEmpty()) {
+      links.add(toDecide(home + "/referrals", tasks.toDecide()));
     }
-    String inbox = Urls.of("p", caller.user().partnership().value(), "referrals");
+    for (String reference : tasks.toRead()) {
+      links.add(
+          Link.to(
+              "Read referral " + reference + ", which no one in the business unit can open",
+              home + Urls.of("referrals", reference)));
+    }
+    if (tasks.needsColleague()) {
+      links.add(
+          Link.to(
+              "Add a person to the business unit, to decide a referral that no one can open",
+              home + "/people"));
+    }
+    return links;
+  }
+
+  private static Link toDecide(String inbox, List<ReferralAccessRepository.Waiting> waiting) {
+    int most = ReferralAccess.Tasks.COUNTED;
+    String count = waiting.size() > most ? "more than " + most : String.valueOf(waiting.size());
     String received =
         "received on " + LondonTime.format(LondonTime.dayOf(waiting.get(0).received()));
-    return List.of(
-        waiting.size() == 1
-            ? Link.to(
-                "Accept or decline a referral " + received,
-                inbox + Urls.of(waiting.get(0).reference()))
-            : Link.to(
-                "Accept or decline " + waiting.size() + " referrals, the first " + received,
-                inbox));
+    return waiting.size() == 1
+        ? Link.to(
+            "Accept or decline a referral " + received, inbox + Urls.of(waiting.get(0).reference()))
+        : Link.to("Accept or decline " + count + " referrals, the first " + received, inbox);
   }
 
   private static List<Link> referredTexts(Caller caller, int waiting) {

@@ -50,4 +50,25 @@ class OpenedByMistakePagesTest {
     assertTrue(html.contains("href=\"#instead\">You do not have access to a case"), html);
     assertFalse(html.contains("name=\"why\""), html);
   }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void ask_instead_for_the_area_and_date_if_it_was_passed_on(CasePageFixture scenes) {
+    FormFlow flow = SetAsideController.flow(scenes.view());
+    FormData data = formData("cause", "passed-on");
+
+    String html = submitted(flow, data);
+    assertTrue(html.contains("Enter the name of the other area"), html);
+    assertTrue(html.contains("name=\"instead\""), html);
+    assertFalse(html.contains("Enter why"), html);
+    String check =
+        submitted(
+            flow,
+            data.with("area", "Eastshire")
+                .with("agreed-day", "3")
+                .with("agreed-month", "3")
+                .with("agreed-year", "2026"));
+    assertTrue(check.contains("3 March 2026"), check);
+    assertFalse(check.contains("mistake"), check);
+  }
 }

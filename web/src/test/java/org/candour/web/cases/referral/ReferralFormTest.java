@@ -107,15 +107,32 @@ class ReferralFormTest {
   @Test
   void asks_for_the_family_once_and_offers_not_known_for_required_questions() {
     ReferralForm form = askingForFamily();
-    Page frame = Page.of(form.caller(), MenuSection.REFER, "Refer");
+    ReferralOutline outline = new ReferralOutline(form);
 
-    assertThat(
-            TestPageRenderer.page(
-                "cases/referral/form.vm", frame, form.page("/p/x/refer", form.errors())))
-        .contains("relative-1-name", "answer-family-none", "answer-summary-unknown")
+    assertThat(ReferralSectionsTest.html(outline, "family"))
+        .contains("answer-family-none")
+        .doesNotContain("Add an entry");
+    assertThat(ReferralSectionsTest.html(outline, "happened"))
+        .contains("answer-summary-unknown")
         .containsPattern("name=\"answer-immigration-status\"[^>]*value=\"not-known\"")
-        .doesNotContain("answer-family-1-name");
+        .doesNotContain("answer-family");
     assertThat(form.errors()).extracting(FieldError::control).contains("answer-family");
+  }
+
+  @Test
+  void an_unsafe_address_is_kept_only_where_it_is_protected() {
+    var referral =
+        askingForFamily(
+                "relative-1-name",
+                "Sam",
+                "relative-1-address",
+                "The Refuge",
+                "relative-1-do-not-contact",
+                "yes")
+            .command();
+
+    assertThat(referral.answers().toString()).contains("Sam").doesNotContain("Refuge");
+    assertThat(referral.family().toString()).contains("Refuge");
   }
 
   @Test

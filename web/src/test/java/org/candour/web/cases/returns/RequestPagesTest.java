@@ -98,7 +98,8 @@ class RequestPagesTest {
                     "",
                     Optional.empty(),
                     Optional.empty(),
-                    false),
+                    false,
+                    Optional.empty()),
                 new Organisation(
                     "org-2",
                     agency,
@@ -106,7 +107,8 @@ class RequestPagesTest {
                     "",
                     Optional.empty(),
                     Optional.empty(),
-                    true)),
+                    true,
+                    Optional.empty())),
             Map.of());
     AgencyRequestForm form =
         new AgencyRequestForm(target(view), view.assessment().facts(), FormData.empty());

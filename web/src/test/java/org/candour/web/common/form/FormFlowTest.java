@@ -1,13 +1,16 @@
 package org.candour.web.common.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.candour.web.TestPageRenderer.formData;
 
+import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -129,6 +132,55 @@ class FormFlowTest {
     assertThat(shown.reportsOnly()).as("correcting it to today makes it an act again").isFalse();
     assertThat(FormView.empty().happened(Optional.of(today)))
         .isEqualTo(new Question.Parts("14", "1", "2026", ""));
+  }
+
+  @Test
+  void merges_with_an_answer_that_was_blank_when_the_form_was_opened() {
+    FormData stale = opened(formData("name", "Ann", "town", "")).with("name", "Bea");
+    FormFlow flow = flow().editing(formData("name", "Ann", "town", "Leafield"));
+
+    assertThat(form(flow.merge(stale, flow::show)).data())
+        .isEqualTo(formData("name", "Bea", "town", "Leafield"));
+    assertThat(flow.merge(stale.with("town", "Millbrook"), flow::show).getStatus()).isEqualTo(409);
+  }
+
+  @Test
+  void never_takes_rejected_input_for_the_stored_values() {
+    FormData stored = formData("name", "Ann");
+    Response refused =
+        flow()
+            .editing(stored)
+            .reloading(FormFlowTest::flow)
+            .save(
+                opened(stored).with("name", "Bea"),
+                (data, options) -> new Outcome.KeyReused<>(),
+                "/next",
+                FlashMessage.RECORDED);
+
+    assertThat(form(refused).value("name")).isEqualTo("Bea");
+    assertThat(form(refused).stored()).isEqualTo(stored);
+  }
+
+  @Test
+  void refuses_an_edit_that_has_not_been_merged() {
+    assertThatThrownBy(() -> submit(flow(), opened(VALID), new Outcome.Done<>("")))
+        .isInstanceOf(BadRequestException.class);
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void says_that_a_page_follows_a_success_and_whether_answers_are_still_unsaved() {
+    FormData data = VALID.with(FormFlow.DRAFT_FIELD, "token");
+    Function<CommandOptions, Outcome<String>> command = options -> new Outcome.Done<>("");
+
+    assertThat(flow().submit(data, command, done -> flow().show()).getHeaders())
+        .containsOnlyKeys(FormFlow.ENDS_DRAFT);
+    assertThat(flow().submit(data, command, done -> flow().show(data)).getHeaders())
+        .containsKey(FormFlow.KEEPS_DRAFT);
+  }
+
+  private static FormData opened(FormData stored) {
+    return stored.with(FormBaseline.FIELD, FormView.empty().baseline(stored));
   }
 
   private Response submit(FormFlow flow, FormData data, Outcome<String> outcome) {

@@ -46,8 +46,23 @@ class DraftStamperTest {
 
   private static Document open(
       String page, String requested, Optional<RawPostedForm> posted, SavedForm... drafts) {
+    return open(page, requested, posted, Optional.empty(), drafts);
+  }
+
+  private static Document open(
+      String page,
+      String requested,
+      Optional<RawPostedForm> posted,
+      Optional<Instant> lastSaved,
+      SavedForm... drafts) {
     return Jsoup.parse(
-        new DraftStamper(URL, requested, posted, new CsrfField("csrf", "token"), TEMPLATES)
+        new DraftStamper(
+                URL,
+                requested,
+                posted,
+                draft -> lastSaved.filter(draft.savedAt()::isAfter).isPresent(),
+                new CsrfField("csrf", "token"),
+                TEMPLATES)
             .apply(page, ids -> Stream.of(drafts).filter(draft -> ids.test(draft.id())).toList()),
         "https://candour.example.org");
   }
@@ -153,7 +168,32 @@ class DraftStamperTest {
   }
 
   @Test
-  void keeps_a_colleagues_changes_and_says_where_both_changed_the_same_answer() {
+  void shows_an_answer_saved_after_its_draft_and_offers_the_older_text() {
+    SavedForm draft =
+        type(
+            page("", area("what", "") + area("safety", "")),
+            "what",
+            "A note",
+            "safety",
+            "At home.");
+    String saved = page("", area("what", "The full answer.") + area("safety", ""));
+
+    Document reopened = open(saved, "", Optional.empty(), Optional.of(NOW.plusSeconds(1)), draft);
+
+    assertThat(fields(reopened))
+        .containsEntry("what", List.of("The full answer."))
+        .containsEntry("safety", List.of("At home."));
+    assertThat(reopened.text()).contains("The what was “A note”").doesNotContain("We saved");
+    assertThat(token(reopened).window().origin()).as("typing on keeps the older text").isEmpty();
+    assertThat(fields(open(saved, draft))).containsEntry("what", List.of("The full answer."));
+    assertThat(reopened.select("a").eachAttr("href")).contains(URL + "?kept=" + draft.id());
+    Document chosen = open(saved, draft.id(), Optional.empty(), draft);
+    assertThat(fields(chosen)).containsEntry("what", List.of("A note"));
+    assertThat(chosen.text()).contains("It will replace").doesNotContain("We saved");
+  }
+
+  @Test
+  void puts_a_newer_draft_first_and_keeps_a_colleagues_other_changes() {
     SavedForm draft =
         type(
             page("", hidden("seen", "1") + area("what", "A fall.") + area("safety", "At home.")),
@@ -164,6 +204,9 @@ class DraftStamperTest {
         open(
             page(
                 "", hidden("seen", "2") + area("what", "A burn.") + area("safety", "In hospital.")),
+            "",
+            Optional.empty(),
+            Optional.of(NOW.minusSeconds(1)),
             draft);
 
     assertThat(fields(reopened))

@@ -10,12 +10,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.web.common.form.FormBaseline;
+import org.candour.web.common.form.StaleFormMerge;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,12 +35,12 @@ class StaleFormsTest {
   /** The general merge, or a hidden field with which the controller merges or refuses by itself. */
   private static final Pattern PROTECTION =
       Pattern.compile(
-          "\\A<form[^>]* data-edits|'(edits|seen)':|#hidden\\('(shown|seen|revision|was)'|type=\"hidden\" name=\"(shown|seen|revision|was)\"");
+          "'(edits|seen)':|#hidden\\('(shown|seen|revision|was)'|type=\"hidden\" name=\"(shown|seen|revision|was)\"");
 
   private static final String EXAMPLE =
       """
       <title>Details</title><div class="govuk-main-wrapper"><details><form method="post" action="/p/x/details" data-edits="do">
-      <input type="hidden" name="do" value="change"><label for="name">Name</label><input id="name" name="name" value="%s">
+      <input type="hidden" name="as-shown" value="v."><input type="hidden" name="do" value="change"><label for="name">Name</label><input id="name" name="name" value="%s">
       <textarea name="note">%s</textarea><input name="on-day" value="%s"><input name="on-month" value="%s">
       <input type="radio" name="where" value="room"%s><input type="radio" name="where" value="away"%s>
       <input type="checkbox" name="urgent" value="yes"%s><select name="as"><option value="a">A</option><option value="b"%s>B</option></select>
@@ -80,7 +81,7 @@ class StaleFormsTest {
 
     assertThat(unprotected)
         .as(
-            "Add data-edits to a form that shows stored values. List any other in forms-without-stored-values.txt")
+            "Add 'edits' to a form that shows stored values. List any other in forms-without-stored-values.txt")
         .containsExactlyInAnyOrderElementsOf(
             Files.readAllLines(Path.of("src/test/resources/forms-without-stored-values.txt"))
                 .stream()
@@ -124,7 +125,8 @@ class StaleFormsTest {
     sent.put("name", List.of(""));
     sent.remove("urgent");
 
-    StaleFormMerge merge = StaleFormMerge.of(form(OPENED).baseline(), sent, form(OPENED).values());
+    StaleFormMerge merge =
+        StaleFormMerge.of(FormBaseline.of(form(OPENED).values()), sent, form(OPENED).values());
 
     assertThat(merge).isEqualTo(new StaleFormMerge(sent, List.of()));
   }
@@ -138,9 +140,9 @@ class StaleFormsTest {
   @Test
   void shows_both_answers_when_two_people_change_one() {
     String page =
-        StaleFormFilter.conflictPage(
+        ConflictNotice.addTo(
             CURRENT,
-            form(CURRENT),
+            "/p/x/details",
             merge(Map.of("name", List.of("<Cat>"))),
             new TemplateRenderer());
 
@@ -151,26 +153,24 @@ class StaleFormsTest {
   }
 
   @Test
-  void never_takes_rejected_input_for_the_stored_values() {
-    Optional<Map<String, List<String>>> posted = Optional.of(Map.of("do", List.of("change")));
-    FormBaseline stored = form(OPENED).baseline();
+  void shows_what_was_typed_if_the_page_no_longer_has_the_form() {
+    StaleFormMerge merge = merge(Map.of("name", List.of("Cat Reed")));
+    assertThat(ConflictNotice.addTo(CURRENT, "/p/x/other", merge, new TemplateRenderer()))
+        .contains("removed or closed", "Cat Reed");
+  }
 
-    assertThat(EditFormStamper.stamp(CURRENT, "/p/x/details", posted, Optional.of(stored)))
-        .contains(stored.serialise());
-    assertThat(EditFormStamper.stamp(CURRENT, "/p/x/details", posted, Optional.empty()))
-        .isEqualTo(CURRENT);
-    assertThat(EditFormStamper.stamp(CURRENT, "/p/x/details", Optional.empty(), Optional.empty()))
-        .contains(form(CURRENT).baseline().serialise());
-    assertThat(FormBaseline.parse(stored.serialise())).contains(stored);
-    assertThat(FormBaseline.queryIn("as-shown=" + stored.serialise() + "&name=Ann"))
-        .contains("do=change");
+  @Test
+  void reads_the_baseline_of_a_released_page() {
+    FormBaseline stored = FormBaseline.of(form(OPENED).values());
+    assertThat(FormBaseline.parse(stored.serialise().replace("v.", "vZG89Y2hhbmdl.")))
+        .contains(stored);
     assertThat(FormBaseline.parse("vA.0")).isEmpty();
   }
 
   private static StaleFormMerge merge(Map<String, List<String>> changes) {
     Map<String, List<String>> sent = submitted(OPENED);
     sent.putAll(changes);
-    return StaleFormMerge.of(form(OPENED).baseline(), sent, form(CURRENT).values());
+    return StaleFormMerge.of(FormBaseline.of(form(OPENED).values()), sent, form(CURRENT).values());
   }
 
   private static Map<String, List<String>> submitted(String page) {
@@ -182,5 +182,16 @@ class StaleFormsTest {
 
   private static EditForm form(String page) {
     return EditForm.in(page).get(0);
+  }
+
+  @Test
+  void writes_the_released_baseline_with_its_query_and_blank_controls_but_no_hidden_fields() {
+    Map<String, List<String>> stored = form(CURRENT).values();
+    stored.remove("urgent");
+    stored.put("do", List.of("change"));
+    String page = CURRENT.replace("v.", FormBaseline.of(stored).serialise());
+    assertThat(BaselineStamper.stamp(page))
+        .contains(
+            FormBaseline.of(form(CURRENT).values()).serialise().replace("v.", "vZG89Y2hhbmdl."));
   }
 }

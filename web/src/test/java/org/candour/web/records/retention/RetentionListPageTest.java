@@ -15,15 +15,7 @@ class RetentionListPageTest {
     CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
     Page page = Page.of(scene.caller(), MenuSection.CASES, RetentionListPage.TITLE);
     RetentionListPage view =
-        new RetentionListPage(
-            false,
-            List.of(),
-            false,
-            List.of(),
-            "",
-            0,
-            "",
-            new RetentionListPage.DeclinedReferrals(0, 0, ""));
+        new RetentionListPage(false, List.of(), false, List.of(), "", 0, "", "");
 
     assertThat(TestPageRenderer.page("retention/list.vm", page, view))
         .contains("/policy/draft/part?at=retention\"");

@@ -1,8 +1,10 @@
 package org.candour.application.common.store.disclosure;
 
 import java.util.List;
+import java.util.Map;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
 
 /** What the disclosure check searches, and what it leaves for people to do. It holds no text. */
 public interface DisclosureRepository {
@@ -10,7 +12,8 @@ public interface DisclosureRepository {
    * An entry that someone has to check.
    *
    * @param subject the id of its journal
-   * @param caseId the case that its text matches; empty for a public meeting
+   * @param caseId the case, or the unaccepted referral, that its text matches; empty for a public
+   *     meeting
    * @param body the body, if the journal is a body's
    * @param person who confirms the public meeting; empty for the business unit
    */
@@ -25,4 +28,10 @@ public interface DisclosureRepository {
   void remove(PartnershipId partnership, Task task);
 
   List<Task> tasks(PartnershipId partnership);
+
+  /** Returns a hash of the answers of each waiting or declined referral, by its reference. */
+  Map<String, ByteString> referralTags(PartnershipId partnership);
+
+  /** Returns the references of the public referrals that tasks name. */
+  List<String> matchedReferrals(PartnershipId partnership);
 }

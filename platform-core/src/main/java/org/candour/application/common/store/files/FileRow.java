@@ -1,5 +1,6 @@
 package org.candour.application.common.store.files;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.candour.proof.ByteString;
 
@@ -21,6 +22,9 @@ public record FileRow(
     boolean unreadable) {
   /** After this many failed attempts, a file is not read again. */
   public static final int MAX_FAILED_READS = 3;
+
+  /** An upload takes hours at most, so one older than this was abandoned. */
+  public static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
   /** The virus scan status. */
   public enum Scan {

@@ -28,4 +28,11 @@ public interface FormDraftRepository {
 
   /** Returns the people who have unexpired drafts. */
   List<PersonId> authors(PartnershipId partnership, Instant now);
+
+  /** Notes that a form was saved, if anyone has a draft whose id starts with {@code form}. */
+  void markSaved(
+      PartnershipId partnership, PersonId person, String form, Instant now, Instant until);
+
+  /** Returns the times noted by {@link #markSaved}: the latest for each person. */
+  List<Instant> savesOf(PartnershipId partnership, String form);
 }

@@ -1,5 +1,6 @@
 package org.candour.application.common.store.referral;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.tenancy.PartnershipId;
@@ -50,6 +51,20 @@ public interface PublicReferralRepository {
 
   void hold(PartnershipId partnership, String reference, boolean held);
 
-  /** Deletes all text, and the keys of the files, which file maintenance then removes. */
+  /** Stores what is left once a person has been erased, and drops the fingerprint. */
+  void redact(
+      PartnershipId partnership,
+      String reference,
+      ByteString answers,
+      String reason,
+      boolean dropEmail);
+
+  /**
+   * Deletes all text, and the keys of the files, which file maintenance then removes. The address
+   * stays while an email to it waits, so that erasing cannot hide the outcome.
+   */
   void erase(PartnershipId partnership, String reference);
+
+  /** Deletes the addresses of erased referrals, unless an email queued since this time waits. */
+  void forgetAddresses(PartnershipId partnership, Instant staleBefore);
 }

@@ -1,0 +1,184 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.disclosure.DisclosureCheck;
+import org.candour.application.common.disclosure.SearchScope;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
+import org.candour.deploy.simulation.RoutedReferral.Route;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.cases.PublicReferralRules;
+import org.candour.engine.family.Family;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Sends one {@link RoutedReferral} by each route, and compares with a signed-in referral. */
+@Tag("simulation")
+@Tag("sampled")
+@Tag("database")
+@DisplayName("However a referral arrives")
+class RouteInvariantTest {
+
+  private final Random letters = new Random(1);
+  private World world;
+  private Observations observations;
+  private TenantUser manager;
+
+  static List<Policy> policies() {
+    return TestScope.WHOLE ? Policy.all() : List.of(new Policy("mk-together", false));
+  }
+
+  @ParameterizedTest
+  @MethodSource("policies")
+  void the_same_people_are_protected_found_shown_and_erased(Policy policy) throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      world = World.open(installation, policy, 1);
+      observations = new Observations(world, installation);
+      manager = world.cast().manager();
+      Attempts.submit(options -> world.casework().referralInbox().turn(manager, true, options));
+      PersonId uncle = world.cast().addUnitReader();
+      Set<String> expected = observe(Route.SIGNED_IN, uncle);
+      assertThat(expected)
+          .contains(
+              "name check: mother", "search: sister", "subject access: mother", "case pack: sister")
+          .doesNotContain("after erasure: subject", "conflicted reader: subject");
+      List<String> differences = new ArrayList<>();
+      for (Route route : EnumSet.complementOf(EnumSet.of(Route.SIGNED_IN))) {
+        Set<String> seen = observe(route, uncle);
+        boolean accepted = route == Route.ACCEPTED || route == Route.ADDED;
+        expected.stream()
+            .filter(line -> !seen.contains(line) && (accepted || !line.startsWith("case ")))
+            .forEach(line -> differences.add(route + " lacks " + line));
+        seen.stream()
+            .filter(line -> !expected.contains(line))
+            .forEach(line -> differences.add(route + " has " + line));
+      }
+      assertThat(differences).isEmpty();
+    }
+  }
+
+  /** Returns each place with each detail that is found there. */
+  private Set<String> observe(Route route, PersonId uncle) {
+    ReviewType type =
+        new PublicReferralRules(world.framework()).types(world.clock().today()).get(0);
+    RoutedReferral referral = new RoutedReferral(world, type, letters);
+    Attempts.submit(
+        options ->
+            world
+                .casework()
+                .access()
+                .execute(
+                    manager,
+                    referral.earlierCase,
+                    new AccessCommand.DeclareConflict(uncle, "A relative."),
+                    options));
+    referral.send(route);
+    Set<String> seen = new TreeSet<>();
+    BiConsumer<String, Predicate<String>> look =
+        (place, finds) ->
+            referral.details.forEach(
+                (what, typed) -> {
+                  if (finds.test(typed)) {
+                    seen.add(place + ": " + what);
+                  }
+                });
+    look.accept("name check", this::isMatched);
+    look.accept("search", this::isFound);
+    look.accept("subject access", this::isHeld);
+    look.accept("conflicted reader", readBy(uncle, referral)::contains);
+    referral.inCase.ifPresent(
+        reference -> {
+          Attempts.result(
+              world
+                  .services()
+                  .packs()
+                  .make(manager, new PackTarget.OfReview(reference, "review-1")));
+          Map<String, String> read = observations.of(manager.person(), reference);
+          look.accept("case pack", read.get("pack review-1 1")::contains);
+          look.accept("case export", read.get("export")::contains);
+          look.accept("case redacted copy", read.get("redacted copy")::contains);
+        });
+    Stream.concat(Stream.of(referral.earlierCase), referral.inCase.stream())
+        .distinct()
+        .forEach(this::eraseSubject);
+    look.accept("after erasure", this::isHeld);
+    return seen;
+  }
+
+  private boolean isMatched(String typed) {
+    return world
+        .services()
+        .queries()
+        .read(
+            manager,
+            request ->
+                !new DisclosureCheck(request)
+                    .search(
+                        "We heard of " + typed + ".", SearchScope.ofPublic(CaseIdentifiers.none()))
+                    .isEmpty())
+        .orElseThrow();
+  }
+
+  private boolean isFound(String typed) {
+    var found = world.casework().lists().search(manager, typed, 1);
+    return !found.cases().rows().isEmpty() || !found.referrals().rows().isEmpty();
+  }
+
+  private boolean isHeld(String typed) {
+    return world
+        .casework()
+        .subjectAccess()
+        .search(manager, new PersonQuery(List.of(typed), Optional.empty()), 1)
+        .orElseThrow()
+        .results()
+        .rows()
+        .stream()
+        .anyMatch(result -> result.toString().contains(typed));
+  }
+
+  private String readBy(PersonId person, RoutedReferral referral) {
+    return referral
+            .receipt
+            .flatMap(
+                reference ->
+                    world.casework().referralInbox().view(world.cast().user(person), reference))
+            .flatMap(PublicReferralView::sent)
+            .map(sent -> sent.referral().toString())
+            .orElse("")
+        + referral.inCase.map(reference -> observations.of(person, reference));
+  }
+
+  private void eraseSubject(String reference) {
+    var erase =
+        new ErasureCommand.EraseItems(Set.of("subject." + Family.SUBJECT), "It was asked for.");
+    Attempts.submit(
+        options ->
+            world
+                .casework()
+                .erasure()
+                .erase(manager, new ErasureScope.Case(reference), erase, options));
+  }
+}

@@ -1,0 +1,491 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.notes.shared.SharedNote;
+import org.candour.application.cases.referral.SentReferral;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.NoteCommand;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.PublicReferralCommand.AddReferral;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.identifiers.AnswerMeanings;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.Referrer;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.PartialDate;
+import org.candour.engine.Engine;
+import org.candour.engine.access.WarnedAddresses;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.validation.Journal;
+import org.candour.web.cases.ReferralSummary;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageModel;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.rendering.TemplateRenderer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("database")
+@Tag("long")
+@DisplayName("A further referral")
+class FurtherReferralTest {
+  private static final String ACCOUNT = "Do not approach the mother.";
+  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+  private static InstallationFixture installation;
+  private final ReferralDesk desk = new ReferralDesk(installation);
+  private final TenantUser mo = desk.user("mo");
+  private String reference = "";
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.create();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  @BeforeEach
+  void deeRefers() {
+    reference =
+        done(desk.casework
+                .cases()
+                .refer(
+                    desk.user("dee"),
+                    referral(
+                        "council", "A fall.", Map.of(), List.of(relative("Mia Alder", "mother"))),
+                    CommandOptions.now()))
+            .reference();
+    desk.waitDays(1);
+  }
+
+  private static Map<String, Value> relative(String name, String relationship) {
+    return new HashMap<>(
+        Map.of(
+            "name",
+            new Value.Text(name),
+            "relationship",
+            new Value.Choice(relationship),
+            "address",
+            new Value.Text("4 Quince Lane")));
+  }
+
+  private static ReferralCommand.Refer referral(
+      String agency,
+      String account,
+      Map<String, Value> referrer,
+      List<Map<String, Value>> relatives) {
+    Map<String, Value> answers = new HashMap<>(referrer);
+    answers.put("what-happened", new Value.Text(account));
+    return new ReferralCommand.Refer(
+        "appraisal",
+        agency,
+        Map.of(
+            "child-name",
+            new Value.Text("Nia Alder"),
+            "born",
+            new Value.Moment(new OnDate(LocalDate.of(2019, 6, 10)))),
+        answers,
+        ReferralCommand.ReferredFamily.of(Map.of(), relatives));
+  }
+
+  private String fromPolice(String account, boolean unsafe) {
+    Map<String, Value> mother = relative("Mia Alder", "mother");
+    mother.put("do-not-contact", new Value.YesNo(unsafe));
+    Map<String, Value> partner = relative("Kyle Varga", "partner");
+    partner.put("related-to", new Value.Choice("relative-1"));
+    partner.put("born", new Value.Moment(new OnDate(LocalDate.of(1990, 3, 4))));
+    Map<String, Value> referrer =
+        Map.of(
+            Referrer.NAME,
+            new Value.Text("Jo Penn"),
+            Referrer.EMAIL,
+            new Value.Text(desk.address),
+            Referrer.TELEPHONE,
+            new Value.Text("01632 960 555"));
+    String sent =
+        done(desk.form.send(
+                desk.id,
+                referral(
+                    "police",
+                    account,
+                    referrer,
+                    List.of(mother, partner, relative("Oli Alder", "brother"))),
+                Optional::empty))
+            .reference();
+    desk.waitDays(1);
+    return sent;
+  }
+
+  private CaseView view(String person) {
+    return desk.casework.cases().view(desk.user(person), reference).orElseThrow();
+  }
+
+  private AddReferralForm form(String referral) {
+    return new AddReferralForm(
+        referral, desk.view("mo", referral).sent().orElseThrow(), view("mo"));
+  }
+
+  private static FormData choices(AddReferralForm form) {
+    return form.suggestions()
+        .with("person-2", "RELATIVE")
+        .with("person-3", "SUBJECT")
+        .with("warnings", "no");
+  }
+
+  private Response submit(AddReferralForm form, FormData data) {
+    return form.flow()
+        .submit(
+            data,
+            options -> desk.execute("mo", form.command(data)),
+            "/",
+            FlashMessage.REFERRAL_ADDED);
+  }
+
+  private static String html(Response response) {
+    PageModel model = (PageModel) response.getEntity();
+    Map<String, Object> variables = new HashMap<>(model.variables());
+    variables.put("csrf", Page.NO_FORM);
+    return TEMPLATES.render(model.template(), variables);
+  }
+
+  private static void earlierNodeServes(Duration length) {
+    installation
+        .store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(LeaseRepository.class)
+                    .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", length));
+  }
+
+  private CaseView add(String referral, boolean upgrading) {
+    earlierNodeServes(Duration.ofHours(upgrading ? 1 : -1));
+    try {
+      return desk.caseOf(desk.execute("mo", new AddReferral(referral, reference)));
+    } finally {
+      earlierNodeServes(Duration.ofHours(-1));
+    }
+  }
+
+  private static CaseIdentifiers sought(CaseView view) {
+    return CaseIdentifiers.of(
+        "", view.history(), Map.of(), new AnswerMeanings(view.frameworks().versions()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void is_shown_and_searched_whether_stored_as_entries_or_as_notes(boolean upgrading) {
+    String account = ACCOUNT + "\nPerson 1\nA point: " + "He left.\n".repeat(2210).strip();
+    String referral = fromPolice(account, false);
+    List<SentReferral.Part> sent = desk.view("mo", referral).sent().orElseThrow().parts();
+    CaseView view = add(referral, upgrading);
+    ReviewStatus review = view.assessment().reviews().get(0);
+    CaseReferral added = view.referrals().all().get(1);
+
+    assertThat(SharedNote.in(view)).hasSize(upgrading ? 2 : 0);
+    assertThat(SentReferral.of(added).parts()).isEqualTo(sent);
+    assertThat(ReferralSummary.of(review, view, ""))
+        .extracting(
+            card -> card.from() + ", " + card.received() + ": " + card.text().substring(0, 6))
+        .containsExactly(
+            "Northshire Council, 1 June 2026: A fall", "Northshire Police, 2 June 2026: Do not");
+    assertThat(
+            html(
+                PageResponses.show(
+                    "cases/referral/read.vm",
+                    Page.plain("Referral"),
+                    CaseReferralController.View.of(view, added, List.of()))))
+        .contains("Referral from Northshire Police", ACCOUNT, "Kyle Varga");
+    Paper paper =
+        new Paper(
+            "pack",
+            "",
+            review.type().referral().rule(),
+            "appraisal",
+            List.of(Paper.REFERRAL),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
+    assertThat(
+            Engine.paperSources(
+                    view.history(),
+                    review,
+                    paper,
+                    desk.casework.now(),
+                    view.seenSubjects(),
+                    view.frameworks())
+                .get(1)
+                .lines()
+                .toString())
+        .contains(ACCOUNT, "Kyle Varga (mother’s partner)")
+        .doesNotContain("Jo Penn", "Quince");
+    assertThat(view.family().members()).hasSize(2);
+    assertThat(sought(view).names()).contains("Kyle Varga");
+    assertThat(sought(view).births()).contains(PartialDate.of(LocalDate.of(1990, 3, 4)));
+    assertThat(
+            desk.casework.lists().search(mo, upgrading ? "Varga" : "4/3/1990", 1).cases().total())
+        .isOne();
+    assertThat(view("dee").referrals().all()).hasSize(1);
+    assertThat(view("dee").history().toString()).doesNotContain("Varga", "Penn", ACCOUNT);
+  }
+
+  @Test
+  void is_read_from_a_note_of_the_first_release() {
+    desk.changePolicy(
+        "asks: {",
+        "asks: { others: { name: Others, repeats: { name: { name: Name, takes: short text }, born: { name: Born, takes: date } } },");
+    done(
+        desk.casework
+            .sharedNotes()
+            .add(
+                mo,
+                reference,
+                new NoteCommand.AddCaseNote(
+                    """
+      Referral R-7K3M-Q9XD (Appraisal) was received through the public form on 1 June 2026 at 10am.
+
+      Referrer
+      Agency: An organisation that is not listed
+      Referrer’s organisation: Larch House
+
+      The referral
+      Others: Name: Una Birch; Born: March 1980.
+      Name: Tom Birch.
+
+      Person 1, also a subject
+      Full name: Oli Alder
+      Also known as: Oli Varga; Bear
+      Relationship to: subject
+      Date of birth: 2021
+      Address: 9 Sloe Road"""),
+                CommandOptions.now()));
+
+    assertThat(view("mo").referrals().all().get(1).from()).isEqualTo("Larch House");
+    CaseIdentifiers sought = sought(view("mo"));
+    assertThat(sought.names()).contains("Una Birch", "Tom Birch", "Oli Alder", "Oli Varga", "Bear");
+    assertThat(sought.births())
+        .contains(PartialDate.in(1980, Optional.of(3)), PartialDate.in(2021, Optional.empty()));
+    assertThat(sought.addresses()).contains("9 Sloe Road");
+  }
+
+  @Test
+  void brings_its_people_and_warnings_as_chosen() {
+    AddReferralForm form = form(fromPolice(ACCOUNT, false));
+    FormData warned =
+        choices(form)
+            .with("relative-1-no-contact", "yes")
+            .with("person-2-warning", "Do not visit alone.");
+    FormData valid = warned.with("warnings", "yes");
+
+    assertThat(html(submit(form, form.suggestions())))
+        .contains("Select what to do with Kyle Varga", "Select yes if the referral warns");
+    assertThat(html(submit(form, warned))).contains("You entered a warning", "Do not visit alone.");
+    assertThat(html(submit(form, valid.with("person-2", "LEFT_OUT"))))
+        .contains("only for someone in the case");
+    assertThat(html(submit(form, valid.with("person-1", "LEFT_OUT"))))
+        .contains("Select whose relative");
+    assertThat(html(submit(form, valid.with("person-2-relationship", "tenant"))))
+        .contains("href=\"#person-2\"");
+    assertThat(view("mo").referrals().all()).hasSize(1);
+    assertThat(
+            submit(
+                    form,
+                    valid.with("person-2-of", "person-3").with("person-2-relationship", "father"))
+                .getStatus())
+        .isEqualTo(303);
+
+    CaseView view = view("mo");
+    Family family = view.family();
+    assertThat(family.subjects())
+        .extracting(FamilyMember::displayName)
+        .containsExactly("Nia Alder", "Oli Alder");
+    assertThat(family.nonSubjects())
+        .extracting(FamilyMember::doNotContact)
+        .containsExactly(true, false);
+    assertThat(family.relationshipsOf(family.nonSubjects().get(1)))
+        .containsExactly("Oli Alder’s father");
+    assertThat(
+            Contacts.of(Journal.of(view.history()), view.frameworks().meanings())
+                .person("relative-2")
+                .orElseThrow()
+                .detail(ContactFields.SAFETY_WARNING))
+        .contains("Do not visit alone.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"EXISTING", "LEFT_OUT"})
+  void keeps_an_unsafe_address_protected(String place) {
+    AddReferralForm form = form(fromPolice(ACCOUNT, true));
+    CaseView view =
+        desk.caseOf(
+            desk.execute(
+                "mo",
+                form.command(choices(form).with("person-1", place).with("person-2", "LEFT_OUT"))));
+
+    var warned = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    assertThat(List.of("relative-1", "relative-2"))
+        .allMatch(id -> warned.hides(id, Long.MAX_VALUE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void loses_a_subject_who_is_erased(boolean upgrading) {
+    AddReferralForm form = form(fromPolice("Nia fell.", false));
+    done(desk.execute("mo", form.command(choices(form))));
+    add(fromPolice("Nia fell again.", false), upgrading);
+
+    done(
+        desk.casework
+            .erasure()
+            .erase(
+                mo,
+                new ErasureScope.Case(reference),
+                new ErasureCommand.EraseItems(Set.of("subject.subject"), "She asked."),
+                CommandOptions.now()));
+
+    assertThat(view("mo").referrals().all())
+        .hasSize(3)
+        .allSatisfy(
+            referral ->
+                assertThat(SentReferral.of(referral).parts().toString())
+                    .doesNotContain("Nia", "2019")
+                    .contains("Mia Alder"));
+  }
+
+  @Test
+  void gives_a_requester_only_their_own_details() {
+    add(fromPolice("A burn.", false), false);
+    add(fromPolice("A cut.", false), true);
+
+    assertThat(redactedCopy("Nia Alder", LocalDate.of(2019, 6, 10)))
+        .contains("A burn.", "text=10 June 2019")
+        .doesNotContain("A cut.", "Varga", "1990", "Quince", "Penn", "@");
+    assertThat(redactedCopy("Kyle Varga", LocalDate.of(1990, 3, 4)))
+        .contains("text=4 March 1990", "Quince")
+        .doesNotContain("2019");
+  }
+
+  private String redactedCopy(String name, LocalDate born) {
+    var selection =
+        new Selection(
+            new PersonQuery(List.of(name), Optional.of(born)),
+            Map.of(new RecordId(RecordId.Kind.CASE, reference), Selection.Scope.WHOLE),
+            Set.of());
+    return desk.casework
+        .subjectAccess()
+        .redactedCopy(mo, selection, List.of())
+        .orElseThrow()
+        .documents()
+        .toString();
+  }
+
+  @Test
+  void is_kept_whole_when_accepted_as_led_by_another_area() {
+    desk.changePolicy(
+        "\nreviews:",
+"""
+
+reviews:
+  elsewhere:
+    name: Led elsewhere
+    concept: review led by another area
+    rule: NS-G-01
+    referral:
+      rule: NS-G-01
+      by: manager
+      asks: { area: { name: Lead area, takes: short text, means: name of another area, rule: NS-G-01 } }
+    steps:
+      reply: { duty: Reply sent, who: manager, rule: NS-G-01 }
+""");
+    String referral =
+        done(desk.send(
+                desk.answers(ACCOUNT).with("policy", "2"),
+                ReferralDesk.file("Notes.txt", "Her notes.")))
+            .reference();
+    var page = new ReceivedReferralPage(desk.view("mo", referral), List.of(), true);
+    assertThat(
+            html(
+                FormFlow.of(
+                        form ->
+                            new FormPage(
+                                "cases/referral/received.vm", Page.plain("Referral"), page))
+                    .show()))
+        .contains("answer-area", "Nia Alder, a subject", "Oli Alder, a subject")
+        .doesNotContain("Person 1");
+
+    String opened =
+        done(desk.execute(
+                "mo",
+                new PublicReferralCommand.AcceptAsLedElsewhere(
+                    referral, "elsewhere", Map.of("area", new Value.Text("Eastshire")))))
+            .caseReference()
+            .orElseThrow();
+
+    CaseView view = desk.casework.cases().view(mo, opened).orElseThrow();
+    assertThat(view.assessment().reviews())
+        .extracting(review -> review.type().id())
+        .containsExactly("elsewhere");
+    assertThat(view.family().subjects()).hasSize(2);
+    assertThat(ReferralSummary.of(view.assessment().reviews().get(0), view, "").toString())
+        .contains("Eastshire", ACCOUNT);
+    List<FileView> files =
+        desk.attachments.list(mo, new AttachmentTarget.InCase(opened)).orElseThrow().files();
+    assertThat(CaseReferralController.View.of(view, view.referrals().all().get(1), files).files())
+        .hasSize(1);
+  }
+
+  @Test
+  void points_out_a_date_that_differs_from_the_case() {
+    String referral =
+        done(desk.send(desk.answers(ACCOUNT).with("fact-born", LocalDate.of(2018, 2, 3))))
+            .reference();
+    var form =
+        new AddReferralForm(
+            referral,
+            desk.view("mo", referral).sent().orElseThrow(),
+            desk.casework.cases().view(mo, reference).orElseThrow());
+    assertThat(html(form.flow().show()))
+        .contains(
+            "gives 3 February 2018 as the date of birth for Nia Alder", "What the referrer wrote");
+  }
+}

@@ -1,0 +1,153 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.cases.referral.PublicReferralTest.html;
+
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.crypto.Secret;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.pathway.Referrer;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A public referral that is filled in section by section")
+class ReferralJourneyTest {
+  private static InstallationFixture installation;
+  private final ReferralDesk desk = new ReferralDesk(installation);
+  private final Secret browser = Secret.generate();
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.create();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  private ReferralJourney tab(String tab) {
+    return desk.journey(desk.channel(browser, true, Optional.empty()), tab);
+  }
+
+  /** Submits a page in the first tab, and returns the page to which it redirects. */
+  private String post(String page, String... fields) {
+    FormData data = FormData.empty().with("policy", "1");
+    for (int index = 0; index < fields.length; index += 2) {
+      data = data.with(fields[index], fields[index + 1]);
+    }
+    return follow(tab("a").post(page, data));
+  }
+
+  private String follow(Response response) {
+    assertThat(response.getStatus()).isEqualTo(303);
+    return html(
+        tab("a")
+            .show(
+                response.getLocation().getPath().replaceFirst(".*/", ""),
+                response.getLocation().getQuery() != null));
+  }
+
+  private void fillIn() {
+    post(
+        "you",
+        "agency",
+        "police",
+        Referrer.NAME,
+        "Jo Penn",
+        Referrer.EMAIL,
+        desk.address,
+        Referrer.TELEPHONE,
+        "101");
+    post("people-0", "fact-child-name", "Nia Alder");
+    post("happened", "answer-what-happened", "A fall.");
+  }
+
+  @Test
+  void keeps_answers_and_files_through_errors_and_leaves_only_a_receipt() throws IOException {
+    assertThat(post("you", Referrer.EMAIL, "jo@")).contains("Enter your name", "value=\"jo@\"");
+    fillIn();
+    tab("b").post("you", FormData.empty().with(Referrer.NAME, "Second Tab"));
+    tab("a").upload("files", Optional.of(ReferralDesk.file("Notes.txt", "Her notes.")));
+    InputStream dropped = InputStream.nullInputStream();
+    dropped.close();
+    assertThat(follow(tab("a").upload("next", Optional.of(new IncomingFile("Map.txt", dropped)))))
+        .contains("There is a problem", "1 file uploaded");
+    post("details", "subject-address", "The Refuge", "subject-do-not-contact", "yes");
+    post(
+        "relative-1",
+        "relative-1-name",
+        "Una",
+        "relative-1-address",
+        "A hostel",
+        "relative-1-do-not-contact",
+        "yes");
+
+    assertThat(post("check", "stage", "send"))
+        .contains("Referral received", "Notes.txt")
+        .doesNotContain("Map.txt")
+        .isEqualTo(post("check", "stage", "send"));
+    assertThat(html(tab("a").show("check", false))).contains("has been sent").doesNotContain("Nia");
+    assertThat(html(tab("b").show("you", false))).contains("Second Tab");
+    CaseView view = desk.accept(desk.waiting("mo").items().rows().get(0).row().reference());
+    assertThat(Family.of(view.history(), Instant.MAX).members())
+        .hasSize(2)
+        .allMatch(FamilyMember::doNotContact);
+  }
+
+  @Test
+  void stops_once_when_the_policy_changes_and_takes_a_chronology_one_entry_at_a_time() {
+    fillIn();
+    desk.changePolicy(
+        "what-happened: { name: What happened?, takes: text, rule: NS-G-01 }",
+        "events: { name: Key events, takes: chronology }");
+
+    assertThat(post("check", "stage", "send"))
+        .contains("Our policy changed", "no longer ask", "A fall.");
+    assertThat(html(tab("a").show("happened", false)))
+        .contains("Add an entry")
+        .doesNotContain("name=\"answer-events-1");
+    assertThat(post("happened", "go", "entry-1-answer-events"))
+        .contains("name=\"answer-events-1")
+        .doesNotContain("answer-events-2");
+    assertThat(post("check", "stage", "send", "policy", "2")).contains("You sent no files");
+  }
+
+  @Test
+  void gives_back_a_page_without_a_cookie_and_can_be_deleted() {
+    fillIn();
+    ReferralJourney stranger =
+        desk.journey(desk.channel(Secret.generate(), false, Optional.empty()), "a");
+
+    assertThat(stranger.show("check", false).getStatus()).isEqualTo(404);
+    assertThat(html(stranger.post("you", FormData.empty().with(Referrer.NAME, "Al Roe"))))
+        .contains("needs a cookie", "01632 960 100", "Al Roe");
+    post("delete");
+    assertThat(html(tab("a").show("people-0", false))).contains("cannot find these answers");
+    assertThat(post("happened", "answer-what-happened", "A scald."))
+        .contains("had expired or been deleted", "A scald.");
+  }
+
+  @Test
+  void is_resumed_after_going_back_to_the_choice_of_review() {
+    Response back =
+        tab("a").post("you", FormData.empty().with(Referrer.NAME, "Jo").with("go", "back"));
+    String from = back.getLocation().getQuery().replace("from=", "");
+
+    assertThat(html(desk.channel(browser, true, Optional.empty()).pages().start("", false, from)))
+        .contains("/appraisal/" + "a".repeat(26) + "/you");
+  }
+}

@@ -1,0 +1,77 @@
+package org.candour.application.common.referral;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.SubjectFields;
+
+/** Maps a referral to the events that open its case. */
+public final class ReferralEvents {
+  private ReferralEvents() {}
+
+  public static List<JournalEvent> of(ReferralCommand.Refer refer) {
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(new ReviewEvent.CaseOpened(""));
+    if (!refer.facts().isEmpty()) {
+      events.add(new ReviewEvent.FactsRecorded(refer.facts()));
+    }
+    events.add(
+        new ReviewEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
+    refer.family().map(ReferralEvents::eventsFor).ifPresent(events::addAll);
+    return events;
+  }
+
+  private static List<JournalEvent> eventsFor(ReferralCommand.ReferredFamily family) {
+    List<JournalEvent> events = new ArrayList<>();
+    if (!family.subject().isEmpty()) {
+      events.add(new FamilyEvent.FamilyMemberChanged(Family.SUBJECT, family.subject()));
+    }
+    List<JournalEvent> laterLinks = new ArrayList<>();
+    for (int index = 0; index < family.relatives().size(); index++) {
+      String member = Family.relativeId(index + 1L);
+      Map<String, Value> details = new HashMap<>(family.relatives().get(index));
+      Value whose = details.get(FamilyFields.RELATED_TO);
+      if (whose != null && isListedLater(whose.displayText(), index, family)) {
+        details.remove(FamilyFields.RELATED_TO);
+        laterLinks.add(
+            new FamilyEvent.FamilyMemberChanged(member, Map.of(FamilyFields.RELATED_TO, whose)));
+      }
+      events.add(new FamilyEvent.RelativeAdded(member, details));
+    }
+    events.addAll(laterLinks);
+    new TreeMap<>(family.subjects())
+        .forEach(
+            (index, facts) ->
+                events.add(new FamilyEvent.SubjectRecorded(Family.relativeId(index + 1L), facts)));
+    return events;
+  }
+
+  /**
+   * A relative can be listed before their subject, but can be linked only once both are recorded.
+   */
+  private static boolean isListedLater(
+      String subject, int index, ReferralCommand.ReferredFamily family) {
+    return family.subjects().keySet().stream()
+        .anyMatch(other -> other > index && Family.relativeId(other + 1L).equals(subject));
+  }
+
+  /** Returns a referral's facts, with those of every subject. */
+  public static Facts facts(ReferralCommand.Refer referral, Framework framework) {
+    return new SubjectFields(framework)
+        .ofReferral(
+            new Facts(referral.facts()).meaning(framework.meanings()),
+            referral.family().map(ReferralCommand.ReferredFamily::relatives).orElse(List.of()),
+            referral.family().map(ReferralCommand.ReferredFamily::subjects).orElse(Map.of()));
+  }
+}

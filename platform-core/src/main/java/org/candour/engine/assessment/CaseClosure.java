@@ -1,0 +1,70 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Marks a case as opened by mistake or passed to another area. None of its steps is owed.
+ *
+ * @param sequence the sequence number of the entry; withdrawing that entry reverses it
+ * @param instead the reference of the correct case, if this one is a duplicate
+ * @param passedOn the day on which another area agreed to lead it; empty for a mistake
+ */
+public record CaseClosure(
+    long sequence, EventTime when, Optional<String> instead, Optional<LocalDate> passedOn) {
+
+  /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
+  public static Optional<CaseClosure> in(CaseJournalIndex index) {
+    return Stream.concat(
+            index.journal().activeEntries(CaseSetAside.class),
+            index.journal().activeEntries(ReviewEvent.CasePassedOn.class))
+        .max(Comparator.comparingLong(KnownEntry::sequence))
+        .map(CaseClosure::of);
+  }
+
+  private static CaseClosure of(KnownEntry known) {
+    return new CaseClosure(
+        known.sequence(),
+        known.happened(),
+        known.event() instanceof CaseSetAside mistake ? mistake.instead() : Optional.empty(),
+        known.event() instanceof ReviewEvent.CasePassedOn passed
+            ? Optional.of(passed.agreed())
+            : Optional.empty());
+  }
+
+  public boolean isMistake() {
+    return passedOn.isEmpty();
+  }
+
+  /** Returns the words that follow "it was". */
+  public String cause() {
+    return isMistake() ? "opened by mistake" : "passed to another area";
+  }
+
+  /** Builds the refusal for acting in the case. */
+  public Reason reason() {
+    return Reason.integrity(
+            "what",
+            "This case was closed on "
+                + when.displayText()
+                + ", because it was "
+                + cause()
+                + "."
+                + instead.map(other -> " The correct case is " + other + ".").orElse(""))
+        .withRemedy(
+            instead
+                .map(other -> "Record it in case " + other + ".")
+                .orElse(
+                    "If the case should not have been closed, ask the business unit to"
+                        + " withdraw entry "
+                        + sequence
+                        + "."));
+  }
+}

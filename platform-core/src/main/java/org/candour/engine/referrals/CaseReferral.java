@@ -1,0 +1,112 @@
+package org.candour.engine.referrals;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.family.Family;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * One of a case's referrals, with corrections applied.
+ *
+ * @param entry the entry that holds its answers, dated when the referral was received
+ * @param framework the version of the policy whose form was filled in
+ * @param people the person referred, then the others
+ */
+public record CaseReferral(
+    KnownEntry entry,
+    String review,
+    Framework framework,
+    String type,
+    String agency,
+    Map<String, Value> answers,
+    List<ReferredPerson> people) {
+  private static final Set<Meaning> ACCOUNTS =
+      Set.of(Meaning.ACCOUNT, Meaning.PRESENT_SAFETY, Meaning.PROCEEDINGS);
+
+  /** A question and its answer. */
+  public record Answer(Field field, Value value) {}
+
+  public long sequence() {
+    return entry.sequence();
+  }
+
+  public EventTime received() {
+    return entry.happened();
+  }
+
+  public boolean openedReview() {
+    return entry.event() instanceof ReviewEvent.ReviewOpened;
+  }
+
+  /** Whether it is stored as a {@link ReferralNote}. */
+  public boolean isNote() {
+    return entry.event() instanceof NoteEvent;
+  }
+
+  /** A note belongs to the whole case. */
+  public boolean belongsTo(String reviewId) {
+    return isNote() || review.equals(reviewId);
+  }
+
+  /** Names the agency or, if it is not listed, the organisation as far as the reader may see it. */
+  public String from() {
+    return agency.isEmpty()
+        ? Referrer.detail(answers, Referrer.ORGANISATION).orElse(Referrer.UNLISTED)
+        : framework.register().agencyName(agency);
+  }
+
+  /** Returns the name by which documents cite it. */
+  public String title() {
+    return "Referral from " + from();
+  }
+
+  public Map<String, Value> facts() {
+    return people.get(0).facts().orElse(Map.of());
+  }
+
+  /** Returns its people as it describes them, which may differ from the case's family. */
+  public Family family() {
+    return ReferredPerson.asFamily(people, framework);
+  }
+
+  /**
+   * Returns the answers that papers and reports may quote, which leaves out the details of the
+   * referrer and the family.
+   *
+   * @param current the type of its review, under the policy that now applies to it
+   */
+  public List<Answer> quotable(ReviewType current) {
+    Map<String, Value> given = new HashMap<>(openedReview() ? Map.of() : facts());
+    given.putAll(answers);
+    Stream<Field> accounts =
+        framework.facts().values().stream().filter(fact -> ACCOUNTS.contains(fact.meaning()));
+    List<Answer> quotable = new ArrayList<>();
+    for (Field field : Stream.concat(questions(current), accounts).toList()) {
+      Value value = given.remove(field.id());
+      if (value != null) {
+        quotable.add(new Answer(field, value));
+      }
+    }
+    return quotable;
+  }
+
+  /** Returns its questions. The referral that opened a review follows it to a newer policy. */
+  public Stream<Field> questions(ReviewType current) {
+    return (openedReview() ? current : framework.pathway(type).orElse(current))
+        .referral().questions().stream().map(PathwayQuestion::field);
+  }
+}

@@ -1,0 +1,111 @@
+package org.candour.web.cases.referral;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.ReferralInboxService;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/** Adds a waiting referral to a case. */
+@Path("p/{partnership}/referrals/{referral}/add")
+@Controller
+@RequestScoped
+public class AddReferralController extends AbstractController {
+  @Inject ReferralInboxService inbox;
+  @Inject CaseService caseService;
+
+  @PathParam("referral")
+  String referral = "";
+
+  @GET
+  public Response show(@QueryParam("case") @DefaultValue("") String target) {
+    return withForm(target, FormData.empty(), form -> form.flow().show(form.suggestions()));
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response submit(FormData data) {
+    return withForm(
+        data.text("case"),
+        data,
+        form ->
+            form.flow()
+                .submit(
+                    data,
+                    options -> inbox.execute(user(), form.command(data), options),
+                    CaseHeader.url(form.target().caller(), form.target().reference()),
+                    FlashMessage.REFERRAL_ADDED));
+  }
+
+  private Response withForm(
+      String target, FormData data, Function<AddReferralForm, Response> action) {
+    PublicReferralView view = inbox.view(user(), referral).orElseThrow(NotFoundException::new);
+    if (!view.canDecide()) {
+      List<String> typed =
+          data.carried().stream()
+              .filter(field -> field.name().endsWith("-warning") && !field.value().isBlank())
+              .map(FormData.HiddenField::value)
+              .toList();
+      return PageResponses.show(
+          data.carried().isEmpty() ? 200 : 409,
+          "cases/referral/add-decided.vm",
+          CaseHeader.page(view.caller(), "This referral is not waiting for your decision"),
+          new Decided(ReferralUrls.referral(view.caller(), referral), typed));
+    }
+    CaseView opened = caseService.view(user(), target).orElseThrow(NotFoundException::new);
+    return opened.toDeclare().isEmpty()
+        ? action.apply(new AddReferralForm(referral, view.sent().orElseThrow(), opened))
+        : CaseHeader.redirectToDeclarations(view.caller(), opened, null);
+  }
+
+  /** A referral that was decided while the form was open, and the warnings typed in that form. */
+  public record Decided(String href, List<String> warnings) {}
+
+  /** Leads from the referral's page to this one, or shows there why the case cannot take it. */
+  static Response start(
+      FormFlow from, FormData data, String referral, Supplier<Optional<CaseView>> target) {
+    return from.ifValid(
+        data,
+        () ->
+            target
+                .get()
+                .filter(view -> view.assessment().matter().isEmpty())
+                .map(
+                    view ->
+                        PageResponses.redirectTo(
+                            ReferralUrls.referral(view.caller(), referral)
+                                + "/add?case="
+                                + Urls.encode(view.reference())))
+                .orElseGet(
+                    () ->
+                        from.reject(
+                            data,
+                            List.of(
+                                FieldError.input(
+                                    "case", "Enter the reference of a case that you can open")))));
+  }
+}

@@ -1,0 +1,82 @@
+package org.candour.web.cases.referral;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.FilesView;
+import org.candour.application.cases.referral.SentReferral;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HistoryItem;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
+
+/** Shows one of a case's referrals in full. */
+@Path("p/{partnership}/cases/{reference}/referrals/{place}")
+@Controller
+@RequestScoped
+public class CaseReferralController extends AbstractController {
+  @Inject AttachmentService attachments;
+
+  /** The referral, as far as the reader may see it. */
+  public record View(
+      String caseTitle,
+      String title,
+      String received,
+      boolean withheld,
+      List<SentReferral.Part> parts,
+      List<Link> files,
+      String entryHref) {
+    static View of(CaseView view, CaseReferral referral, List<FileView> files) {
+      return new View(
+          CaseHeader.name(view),
+          referral.title(),
+          referral.received().displayText(),
+          view.redacted().contains(referral.sequence()),
+          SentReferral.of(referral).namedParts(),
+          files.stream()
+              .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
+              .filter(
+                  file ->
+                      view.referrals().cameWith(referral, file.sequence())
+                          && file.state() != FileView.State.ERASED)
+              .map(
+                  file ->
+                      ReceivedReferralPage.link(
+                          file, CaseHeader.url(view.caller(), view.reference())))
+              .toList(),
+          HistoryItem.url(CaseHeader.url(view.caller(), view.reference()), referral.sequence()));
+    }
+  }
+
+  @GET
+  public Response show(@PathParam("place") long place) {
+    CaseView view = openCase();
+    if (!view.toDeclare().isEmpty()) {
+      return CaseHeader.redirectToDeclarations(view.caller(), view, null);
+    }
+    CaseReferral referral = view.referrals().find(place).orElseThrow(NotFoundException::new);
+    return PageResponses.show(
+        "cases/referral/read.vm",
+        CaseHeader.subpage(view, "Referral"),
+        View.of(
+            view,
+            referral,
+            attachments
+                .list(user(), new AttachmentTarget.InCase(view.reference()))
+                .map(FilesView::files)
+                .orElse(List.of())));
+  }
+}

@@ -1,0 +1,107 @@
+package org.candour.web.cases.referral;
+
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.referral.DraftOwner;
+import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.work.worklist.ListService;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.links.CaseLinkControls;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+
+/** A referral by someone who is signed in, which opens a case at once. */
+record MemberReferralChannel(Caller caller, CaseService caseService, ListService listService)
+    implements ReferralChannel {
+  @Override
+  public DraftOwner.Member owner() {
+    return new DraftOwner.Member(caller.user());
+  }
+
+  @Override
+  public String startUrl() {
+    return Urls.of("p", caller.user().partnership().value(), "refer");
+  }
+
+  @Override
+  public Page layout(ReviewType type, String title) {
+    return Page.of(caller, type.isAssurance() ? MenuSection.BUSINESS : MenuSection.REFER, title);
+  }
+
+  @Override
+  public List<FieldError> obstacles() {
+    return List.of();
+  }
+
+  @Override
+  public List<FieldError> take(RateLimit limit) {
+    return List.of();
+  }
+
+  @Override
+  public Outcome<ReferralCheckPage.Warnings> check(ReferralForm form) {
+    return new Outcome.Done<>(
+        new ReferralCheckPage.Warnings(
+            earlierReferrals(form),
+            caseService.nationalDeadline(
+                caller.user(), form.command(), CommandOptionFields.options(form.formData()))));
+  }
+
+  @Override
+  public Outcome<ReferralReceipt> send(ReferralDraftService drafts, String id, ReferralForm form) {
+    return drafts.send(
+        owner(),
+        id,
+        form.command(),
+        CaseLinkControls.inReferral(form.formData()),
+        CommandOptionFields.options(form.formData()));
+  }
+
+  @Override
+  public Response receipt(ReferralReceipt receipt, String draftUrl) {
+    return caseService
+        .view(caller.user(), receipt.reference())
+        .map(view -> ReferralForm.confirmation(view, FlashMessage.REFERRED))
+        .orElseGet(() -> PageResponses.redirectTo(startUrl(), FlashMessage.REFERRED));
+  }
+
+  /**
+   * Finds earlier referrals that seem to concern the same person, among the cases that the caller
+   * can access.
+   */
+  private List<ReferralCheckPage.EarlierReferral> earlierReferrals(ReferralForm form) {
+    List<Map<String, Value>> relatives =
+        form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
+    return listService
+        .referredBefore(
+            caller.user(),
+            form.subjects().map(ReferralSubjectsForm::facts).orElseGet(form::allFacts),
+            relatives)
+        .stream()
+        .map(
+            row ->
+                new ReferralCheckPage.EarlierReferral(
+                    row.reference(),
+                    CaseHeader.url(caller, row.reference()),
+                    LondonTime.format(row.received().day()),
+                    row.found().equals(Optional.of(ListRows.Found.byRelative())),
+                    CaseLinkControls.reasons(caller)))
+        .toList();
+  }
+}

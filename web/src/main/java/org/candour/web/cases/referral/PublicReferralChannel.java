@@ -1,0 +1,110 @@
+package org.candour.web.cases.referral;
+
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.cases.referral.DraftOwner;
+import org.candour.application.cases.referral.PublicReferralService;
+import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.application.common.command.Outcome;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Plural;
+import org.candour.http.RateLimit;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+
+/**
+ * A referral by someone without an account.
+ *
+ * @param hasCookie whether the browser sent the owner's secret, which is otherwise new
+ * @param limiter takes a token for the visitor's address, or says how long to wait
+ */
+record PublicReferralChannel(
+    PublicReferralService service,
+    PublicReferralPages pages,
+    DraftOwner.Visitor owner,
+    boolean hasCookie,
+    Function<RateLimit, Optional<Duration>> limiter)
+    implements ReferralChannel {
+  @Override
+  public String startUrl() {
+    return ReferralUrls.publicForm(pages.partnership());
+  }
+
+  @Override
+  public Page layout(ReviewType type, String title) {
+    return Page.plain(title);
+  }
+
+  @Override
+  public List<FieldError> obstacles() {
+    return hasCookie
+        ? List.of()
+        : List.of(
+            FieldError.input(
+                "",
+                "This form needs a cookie to keep your answers, and your browser did not send it. Allow cookies for this website, then select Continue. "
+                    + pages.open().otherWay()));
+  }
+
+  @Override
+  public List<FieldError> take(RateLimit limit) {
+    return limiter.apply(limit).map(this::tooMany).stream().toList();
+  }
+
+  private FieldError tooMany(Duration wait) {
+    return FieldError.input(
+        "",
+        "Too many referrals or files have been sent from your network. "
+            + pages.open().otherWay()
+            + " Or keep this page open and try again in "
+            + Plural.count(wait.toMinutes() + 1, "minute"));
+  }
+
+  @Override
+  public Outcome<ReferralCheckPage.Warnings> check(ReferralForm form) {
+    return service
+        .check(pages.partnership(), form.command())
+        .map(valid -> ReferralCheckPage.Warnings.NONE);
+  }
+
+  @Override
+  public Outcome<ReferralReceipt> send(ReferralDraftService drafts, String id, ReferralForm form) {
+    return drafts.send(owner, id, form.command());
+  }
+
+  @Override
+  public Response receipt(ReferralReceipt receipt, String draftUrl) {
+    return pages.receipt(receipt, draftUrl + "/" + ReferralJourney.DELETE);
+  }
+
+  /** Sends a whole referral with its files in one request, as release 1.0.0 did. */
+  Response sendWhole(ReferralJourney journey, FormData data, ReferralFileStore.Uploads files) {
+    ReferralForm form = journey.blank().with(data);
+    FormFlow flow = journey.whole(data).check(journey::policyChange);
+    return flow.ifValid(
+        data,
+        () ->
+            limiter
+                .apply(RateLimit.PUBLIC_REFERRAL)
+                .map(
+                    wait ->
+                        Response.fromResponse(flow.reject(data, List.of(tooMany(wait))))
+                            .status(Response.Status.TOO_MANY_REQUESTS)
+                            .header(HttpHeaders.RETRY_AFTER, wait.toSeconds() + 1)
+                            .build())
+                .orElseGet(
+                    () ->
+                        flow.submit(
+                            data,
+                            options -> service.send(pages.partnership(), form.command(), files),
+                            receipt -> pages.receipt(receipt, ""))));
+  }
+}

@@ -1,0 +1,242 @@
+package org.candour.web.cases.referral;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.Referrer;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.family.FamilyFields;
+import org.candour.web.cases.referral.ReferralStep.Kind;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+
+/**
+ * View model of the page on which a new referral is checked and sent.
+ *
+ * @param withdrawn the answers whose questions the policy no longer asks
+ */
+public record ReferralAnswersPage(
+    ReferralFrame frame,
+    List<Problem> problems,
+    boolean policyChanged,
+    List<AnswerLine> withdrawn,
+    List<String> cautions,
+    ReferralCheckPage.Warnings warnings,
+    List<Part> parts) {
+  /** An error, with a link to the page on which to put it right if there is one. */
+  public record Problem(String where, String href, ReasonView reason) {}
+
+  /** The answers in one section. */
+  public record Part(String title, String href, List<Line> lines) {}
+
+  /** An answer, with any question above it and notes below it. */
+  public record Line(String question, String answer, List<String> notes) {}
+
+  static ReferralAnswersPage of(
+      ReferralFrame frame,
+      ReferralOutline outline,
+      List<FieldError> errors,
+      ReferralCheckPage.Warnings warnings) {
+    Set<String> asked =
+        outline.steps().stream()
+            .flatMap(step -> outline.inputs(step).stream())
+            .collect(Collectors.toSet());
+    String policy = outline.data().text(ReferralEdits.POLICY);
+    boolean changed = !policy.isEmpty() && !policy.equals(frame.policy());
+    return new ReferralAnswersPage(
+        frame,
+        errors.stream().map(error -> problem(frame, outline, error)).toList(),
+        changed,
+        asTyped(ReferralEdits.without(outline.data(), asked::contains)),
+        outline.form().cautions(),
+        warnings,
+        outline.sections().stream()
+            .filter(section -> section != ReferralSection.FILES)
+            .map(section -> part(frame, outline, section))
+            .toList());
+  }
+
+  /** Lists answers without the policy's questions, so that they can be copied. */
+  static List<AnswerLine> asTyped(FormData data) {
+    return ReferralEdits.answersIn(ReferralRefusals.without(data)).carried().stream()
+        .filter(
+            field ->
+                !field.name().matches("|policy|sure|agency|link-to-.*|relative-[0-9]+-subject"))
+        .map(
+            field ->
+                new AnswerLine(
+                    Sentence.ofId(field.name().replaceFirst("^(fact|answer)-(?=.)", "")),
+                    field.value()))
+        .sorted(Comparator.comparing(AnswerLine::label))
+        .toList();
+  }
+
+  private static Problem problem(ReferralFrame frame, ReferralOutline outline, FieldError error) {
+    return outline
+        .stepOf(error.control())
+        .map(
+            step ->
+                new Problem(
+                    outline.title(step),
+                    frame.url()
+                        + "/"
+                        + step.slug()
+                        + ReferralJourney.WITH_ERRORS
+                        + "#"
+                        + error.control(),
+                    error.reason()))
+        .orElseGet(() -> new Problem("", "", error.reason()));
+  }
+
+  private static Part part(ReferralFrame frame, ReferralOutline outline, ReferralSection section) {
+    List<ReferralStep> steps =
+        outline.steps().stream().filter(step -> outline.parent(step).section() == section).toList();
+    return new Part(
+        section.title(),
+        frame.url() + "/" + steps.get(0).slug(),
+        steps.stream().flatMap(step -> lines(outline, step)).toList());
+  }
+
+  private static Stream<Line> lines(ReferralOutline outline, ReferralStep step) {
+    return switch (step.kind()) {
+      case YOU -> Stream.of(referrer(outline.form()));
+      case PEOPLE -> Stream.of(subject(outline, step));
+      case DETAILS, RELATIVE ->
+          Stream.of(
+                  new Line(
+                      "",
+                      outline.person(step.number()).description(),
+                      notes(
+                          outline,
+                          step,
+                          Set.of(
+                              FamilyFields.NAME,
+                              FamilyFields.RELATIONSHIP,
+                              FamilyFields.RELATED_TO))))
+              .filter(
+                  line ->
+                      step.kind() == Kind.RELATIVE
+                          || !line.notes().isEmpty()
+                          || !line.answer().equals(outline.title(step)));
+      case ENTRY ->
+          Stream.of(
+              new Line(
+                  outline.title(step),
+                  String.join("\n", notes(outline, step, Set.of())),
+                  ifNotSaved(outline, step.list())));
+      default ->
+          outline.controls(step).stream()
+              .filter(control -> control.entries(outline.data()).isEmpty())
+              .flatMap(
+                  control ->
+                      control.answer(outline.data()).stream()
+                          .map(
+                              answer ->
+                                  new Line(
+                                      outline
+                                              .whose(step, control)
+                                              .map(whose -> whose + ": ")
+                                              .orElse("")
+                                          + control.field().label(),
+                                      answer,
+                                      ifNotSaved(outline, control.name()))));
+    };
+  }
+
+  private static List<String> ifNotSaved(ReferralOutline outline, String control) {
+    return outline.form().inapplicable().stream()
+        .filter(asked -> control.equals(FormAnswers.ANSWER + asked.field().id()))
+        .map(asked -> ReferralForm.NOT_SAVED)
+        .toList();
+  }
+
+  private static Line referrer(ReferralForm form) {
+    FormData data = form.formData();
+    String agency =
+        form.referrer().section().agencies().stream()
+            .filter(pick -> pick.picked() && !pick.value().equals(ReferrerForm.UNLISTED.id()))
+            .map(Question.Pick::label)
+            .findFirst()
+            .orElse("");
+    return new Line(
+        "",
+        joined(data.text(Referrer.NAME), data.text(Referrer.ORGANISATION), agency),
+        List.of(
+            joined(data.text(Referrer.EMAIL), data.text(Referrer.TELEPHONE)),
+            ReferralForm.RECEIVED
+                .find(data)
+                .map(when -> "Received " + when.displayText())
+                .orElse("")));
+  }
+
+  private static Line subject(ReferralOutline outline, ReferralStep step) {
+    Map<String, String> answers = new HashMap<>();
+    for (ReferralControl control : outline.controls(step)) {
+      control
+          .value(outline.data())
+          .ifPresent(value -> answers.put(control.role(), phrase(control, value)));
+    }
+    List<String> notes =
+        new ArrayList<>(
+            notes(
+                outline,
+                step,
+                Set.of(
+                    FamilyFields.NAME,
+                    FamilyFields.BORN,
+                    ReferralPersonForm.HARM,
+                    ReferralPersonForm.INCIDENT)));
+    String incident = answers.getOrDefault(ReferralPersonForm.INCIDENT, "");
+    notes.add(
+        0,
+        joined(
+            answers.getOrDefault(ReferralPersonForm.HARM, incident.isEmpty() ? "" : "Incident"),
+            incident));
+    return new Line(
+        "",
+        joined(
+            answers.getOrDefault(FamilyFields.NAME, "Name not known"),
+            answers.getOrDefault(FamilyFields.BORN, "")),
+        notes);
+  }
+
+  private static String phrase(ReferralControl control, Value value) {
+    if (!(value instanceof Value.NotKnown)) {
+      return (control.role().equals(FamilyFields.BORN) ? "born " : "")
+          + control.field().displayText(value);
+    }
+    return switch (control.role()) {
+      case FamilyFields.NAME -> "Name not known";
+      case FamilyFields.BORN -> "date of birth not known";
+      case ReferralPersonForm.HARM -> "Harm not known";
+      default -> "date not known";
+    };
+  }
+
+  private static List<String> notes(
+      ReferralOutline outline, ReferralStep step, Set<String> shownAlready) {
+    return outline.controls(step).stream()
+        .filter(control -> !shownAlready.contains(control.role()))
+        .flatMap(
+            control ->
+                control
+                    .answer(outline.data())
+                    .map(answer -> control.field().label() + ": " + answer)
+                    .stream())
+        .toList();
+  }
+
+  private static String joined(String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,63 @@
+package org.candour.web.cases.referral;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.files.FileSize;
+import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.cases.referral.ReferralDraft;
+import org.candour.domain.rule.Plural;
+
+/**
+ * What every page of one draft shows.
+ *
+ * @param url the draft's URL, below which its pages are
+ * @param policy the version of the policy in force
+ * @param kept how long unsent answers are kept
+ * @param largestFile in bytes
+ */
+public record ReferralFrame(
+    boolean signedIn,
+    String url,
+    String type,
+    String policy,
+    String kept,
+    List<File> files,
+    long largestFile) {
+  /** A file that is held with the draft. */
+  public record File(String id, String name, String size) {}
+
+  public String uploaded() {
+    return (files.isEmpty() ? "No files" : Plural.count(files.size(), "file")) + " uploaded";
+  }
+
+  public boolean takesFile() {
+    return files.size() < ReferralFileStore.MAX_FILES;
+  }
+
+  public String fileHint() {
+    return "Up to "
+        + ReferralFileStore.MAX_FILES
+        + " files of "
+        + FileSize.format(largestFile)
+        + " each, such as Word or PDF. Upload one at a time";
+  }
+
+  static List<File> filesOf(ReferralDraft draft) {
+    return Stream.concat(
+            draft.files().stream()
+                .map(
+                    file ->
+                        new File(
+                            file.stored().id(),
+                            file.name(),
+                            FileSize.format(file.stored().length()))),
+            draft.lostFiles().stream()
+                .map(
+                    file ->
+                        new File(
+                            file.stored().id(),
+                            file.name(),
+                            "no longer held. Remove it, then upload it again")))
+        .toList();
+  }
+}

@@ -1,0 +1,448 @@
+package org.candour.web.cases.referral;
+
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.cases.referral.ReferralDraft;
+import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.application.common.command.Outcome;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Reason;
+import org.candour.http.RateLimit;
+import org.candour.web.cases.links.CaseLinkControls;
+import org.candour.web.cases.referral.ReferralStep.Kind;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FailureReasons;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+
+/**
+ * The requests for one draft of a referral. Every button saves and then redirects, even after an
+ * error, so Back and reload lose nothing. Only a page that could not be saved is shown again
+ * directly.
+ *
+ * @param blank the form without answers
+ * @param id tells this draft from its owner's others; nothing is stored until the first save
+ */
+record ReferralJourney(
+    ReferralDraftService drafts,
+    ReferralChannel channel,
+    ReferralForm blank,
+    String id,
+    Instant now) {
+  static final String WITH_ERRORS = "?errors=true";
+  static final String ID = "[a-z0-9]{26}";
+  static final String DELETE = "delete";
+  private static final String CHECK = "check";
+  private static final String RECEIPT = "receipt";
+  private static final String DELETED = "deleted";
+  private static final String REMOVE_FILE = "remove-file-";
+
+  ReferralJourney {
+    if (!id.matches(ID)) {
+      throw new NotFoundException();
+    }
+  }
+
+  Response begin() {
+    return redirect(ReferralStep.YOU.slug());
+  }
+
+  Response show(String page, boolean withErrors) {
+    Optional<ReferralDraft> draft = find();
+    Optional<ReferralReceipt> receipt = draft.flatMap(ReferralDraft::receipt);
+    if (receipt.isPresent()) {
+      return page.equals(RECEIPT)
+          ? channel.receipt(receipt.get(), url())
+          : alreadySent(200, FormData.empty());
+    }
+    if (draft.isEmpty() && !page.equals(ReferralStep.YOU.slug())) {
+      return page.equals(DELETED)
+          ? notice(
+              200,
+              "Deleted",
+              "Nobody can now open this draft or receipt. A referral that you have already sent is not withdrawn.",
+              FormData.empty())
+          : gone();
+    }
+    if (page.equals(DELETE)) {
+      return PageResponses.show(
+          "cases/referral/delete.vm", layout("Delete your answers?"), frame(draft));
+    }
+    ReferralOutline outline = outline(answers(draft));
+    List<FieldError> errors =
+        new ArrayList<>(withErrors ? ReferralRefusals.in(outline.data()) : List.of());
+    if (page.equals(CHECK)) {
+      return check(draft, outline, errors);
+    }
+    ReferralStep step = ReferralStep.parse(page).orElseThrow(NotFoundException::new);
+    if (!outline.has(step)) {
+      return redirect(CHECK);
+    }
+    errors.addAll(channel.obstacles());
+    if (withErrors) {
+      errors.addAll(outline.errors(step, now));
+    }
+    return shown(section(draft, outline, step), outline, errors);
+  }
+
+  private Response check(
+      Optional<ReferralDraft> draft, ReferralOutline outline, List<FieldError> refusals) {
+    List<FieldError> errors = new ArrayList<>(outline.errors(now));
+    ReferralCheckPage.Warnings warnings = ReferralCheckPage.Warnings.NONE;
+    if (errors.isEmpty()) {
+      Outcome<ReferralCheckPage.Warnings> tried = channel.check(outline.form());
+      if (tried instanceof Outcome.Done<ReferralCheckPage.Warnings> done) {
+        warnings = done.result();
+      }
+      errors.addAll(refusals.isEmpty() ? errorsOf(tried) : refusals);
+    }
+    FormPage page = answersPage(draft, outline, errors, warnings);
+    return shown(FormFlow.of(form -> page), outline, errors);
+  }
+
+  /** A page that lists errors is still the page that was asked for. */
+  private static Response shown(FormFlow flow, ReferralOutline outline, List<FieldError> errors) {
+    return Response.fromResponse(flow.reject(outline.data(), errors))
+        .status(Response.Status.OK)
+        .build();
+  }
+
+  Response post(String page, FormData posted) {
+    if (page.equals(DELETE)) {
+      drafts.discard(channel.owner(), id);
+      return redirect(DELETED);
+    }
+    Optional<ReferralDraft> draft = find();
+    if (draft.flatMap(ReferralDraft::receipt).isPresent()) {
+      return page.equals(CHECK) ? redirect(RECEIPT) : alreadySent(409, posted);
+    }
+    if (page.equals(CHECK)) {
+      return draft.isEmpty() ? gone() : confirm(draft, posted);
+    }
+    ReferralStep step = ReferralStep.parse(page).orElseThrow(NotFoundException::new);
+    if (!outline(answers(draft)).has(step)) {
+      return notice(
+          409,
+          "This page is no longer part of your referral",
+          "The person or question has been removed.",
+          posted,
+          "Check your answers",
+          url() + "/" + CHECK);
+    }
+    boolean nothingToKeep = draft.isEmpty() && ReferralAnswersPage.asTyped(posted).isEmpty();
+    return nothingToKeep && posted.is(ReferralEdits.GO, "back")
+        ? PageResponses.redirectTo(channel.startUrl())
+        : savePage(draft, step, posted);
+  }
+
+  private Response savePage(Optional<ReferralDraft> draft, ReferralStep step, FormData posted) {
+    String button = posted.text(ReferralEdits.GO);
+    UnaryOperator<FormData> change =
+        stored -> {
+          ReferralEdits edits = new ReferralEdits(outline(stored));
+          return button.equals("remove") && edits.canRemove(step)
+              ? edits.remove(step)
+              : edits.save(step, posted);
+        };
+    List<FieldError> unsaved = channel.obstacles();
+    if (unsaved.isEmpty()) {
+      unsaved = draft.isEmpty() ? start(change) : save(change);
+    }
+    if (!unsaved.isEmpty()) {
+      ReferralOutline typed =
+          outline(new ReferralEdits(outline(answers(draft))).save(step, posted));
+      return section(draft, typed, step).reject(typed.data(), unsaved);
+    }
+    if (draft.isEmpty() && !step.equals(ReferralStep.YOU)) {
+      return refuse(
+          step.slug(),
+          List.of(
+              FieldError.input(
+                  "",
+                  "We have saved this page, but your earlier answers and files had expired or been deleted. Go back and enter them again")));
+    }
+    return FormFlow.endingDraft(follow(button, step, outline(change.apply(answers(draft)))));
+  }
+
+  /** Goes where a button leads. Only going forward needs valid answers. */
+  private Response follow(String button, ReferralStep step, ReferralOutline outline) {
+    if (Set.of("", "next", "add").contains(button) && !outline.errors(step, now).isEmpty()) {
+      return redirect(step.slug() + WITH_ERRORS);
+    }
+    return switch (button) {
+      case "", "next" -> redirect(outline.after(step).map(ReferralStep::slug).orElse(CHECK));
+      case "back" ->
+          outline
+              .before(step)
+              .map(earlier -> redirect(earlier.slug()))
+              .orElseGet(
+                  () ->
+                      PageResponses.redirectTo(
+                          channel.startUrl() + "?from=" + blank.type().id() + "/" + id));
+      case "add" -> redirect(another(step, outline).orElseGet(() -> outline.parent(step)).slug());
+      case "remove" -> redirect(outline.parent(step).slug());
+      case DELETE -> redirect(DELETE);
+      default -> redirect(ReferralStep.parse(button).orElse(step).slug());
+    };
+  }
+
+  private static Optional<ReferralStep> another(ReferralStep step, ReferralOutline outline) {
+    return step.kind() == Kind.ENTRY
+        ? outline.list(step).flatMap(list -> list.newEntry(outline.data()))
+        : outline.newPerson(step.kind() == Kind.PEOPLE ? Kind.PEOPLE : Kind.RELATIVE);
+  }
+
+  /** Holds any file that was selected, whichever button was pressed. */
+  Response upload(String button, Optional<IncomingFile> file) {
+    Optional<ReferralDraft> draft = find();
+    if (draft.isEmpty() || draft.get().receipt().isPresent()) {
+      return redirect(ReferralStep.FILES.slug());
+    }
+    removeFile(button);
+    List<FieldError> errors = file.isEmpty() ? List.of() : channel.take(RateLimit.REFERRAL_DRAFT);
+    if (errors.isEmpty() && file.isPresent()) {
+      errors =
+          errorsOf(
+              drafts.upload(
+                  channel.owner(), id, ReferralFileStore.Uploads.of(List.of(file.get()))));
+    }
+    if (file.isEmpty() && button.equals(ReferralStep.FILES.slug())) {
+      return refuseFile("Select a file to upload");
+    }
+    return errors.isEmpty()
+        ? follow(button, ReferralStep.FILES, outline(answers(draft)))
+        : refuse(ReferralStep.FILES.slug(), errors);
+  }
+
+  Response refuseFile(String message) {
+    return find().isEmpty()
+        ? gone()
+        : refuse(ReferralStep.FILES.slug(), List.of(FieldError.input("file", message)));
+  }
+
+  private void removeFile(String button) {
+    if (button.startsWith(REMOVE_FILE)) {
+      drafts.removeFile(channel.owner(), id, button.substring(REMOVE_FILE.length()));
+    }
+  }
+
+  /** Handles the buttons of the check page. */
+  private Response confirm(Optional<ReferralDraft> draft, FormData posted) {
+    UnaryOperator<FormData> change =
+        stored ->
+            ReferralEdits.replace(
+                stored,
+                name ->
+                    posted.fields().containsKey(name) || name.startsWith(CaseLinkControls.LINK_TO),
+                posted);
+    ReferralOutline outline = outline(change.apply(answers(draft)));
+    // Sending needs no room in the draft, so it goes ahead even if this is refused.
+    save(change);
+    removeFile(posted.text(ReferralEdits.GO));
+    if (!posted.is("stage", "send")
+        || !policyChange(posted).isEmpty()
+        || !outline.errors(now).isEmpty()) {
+      return redirect(CHECK);
+    }
+    List<FieldError> errors = channel.take(RateLimit.PUBLIC_REFERRAL);
+    if (errors.isEmpty()) {
+      errors = errorsOf(channel.send(drafts, id, outline.form()));
+    }
+    return errors.isEmpty() ? redirect(RECEIPT) : refuse(CHECK, errors);
+  }
+
+  /** Stops a referral whose sender last saw another version of the policy. */
+  List<FieldError> policyChange(FormData posted) {
+    return posted.is(ReferralEdits.POLICY, version())
+        ? List.of()
+        : List.of(
+            FieldError.input("", "Our policy changed, so your referral has not been sent yet"));
+  }
+
+  /** Returns the flow of a whole referral in one request. If it is refused, it becomes a draft. */
+  FormFlow whole(FormData data) {
+    return FormFlow.of(form -> adopt(data, form.errors(), ReferralCheckPage.Warnings.NONE))
+        .check(sent -> blank.with(sent).allErrors(now))
+        .refusals(reasons -> outline(data).errorsOf(reasons));
+  }
+
+  /** Makes a draft of a whole referral, and shows it for checking. */
+  Response checkWhole(FormData data) {
+    return whole(data)
+        .preview(
+            sent -> channel.check(blank.with(sent)),
+            (sent, warnings) -> adopt(sent, List.of(), warnings))
+        .ifValid(data.with("stage", CHECK), this::begin);
+  }
+
+  private FormPage adopt(
+      FormData data, List<FieldError> errors, ReferralCheckPage.Warnings warnings) {
+    FormData answers = ReferralEdits.answersIn(data);
+    List<FieldError> all =
+        Stream.concat(errors.stream(), start(none -> answers).stream()).distinct().toList();
+    return answersPage(Optional.empty(), outline(answers), all, warnings);
+  }
+
+  private Optional<ReferralDraft> find() {
+    Optional<ReferralDraft> draft = drafts.find(channel.owner(), id);
+    if (draft.isPresent() && !draft.get().type().equals(blank.type().id())) {
+      throw new NotFoundException();
+    }
+    return draft;
+  }
+
+  private List<FieldError> start(UnaryOperator<FormData> change) {
+    List<FieldError> limited = channel.take(RateLimit.REFERRAL_DRAFT);
+    return limited.isEmpty() ? save(change) : limited;
+  }
+
+  private List<FieldError> save(UnaryOperator<FormData> change) {
+    return errorsOf(
+        drafts.save(
+            channel.owner(),
+            id,
+            blank.type().id(),
+            stored -> change.apply(ReferralRefusals.without(formData(stored))).fields()));
+  }
+
+  private Response refuse(String page, List<FieldError> errors) {
+    if (save(stored -> ReferralRefusals.with(stored, errors)).isEmpty()) {
+      return redirect(page + WITH_ERRORS);
+    }
+    return notice(
+        422,
+        "There is a problem",
+        errors.stream().map(error -> error.reason().message()).collect(Collectors.joining(" ")),
+        FormData.empty(),
+        "Check your answers",
+        url() + "/" + CHECK);
+  }
+
+  private List<FieldError> errorsOf(Outcome<?> outcome) {
+    List<Reason> reasons = FailureReasons.of(outcome);
+    return reasons.isEmpty() ? List.of() : outline(FormData.empty()).errorsOf(reasons);
+  }
+
+  static FormData answers(Optional<ReferralDraft> draft) {
+    return formData(draft.map(ReferralDraft::fields).orElse(Map.of()));
+  }
+
+  private static FormData formData(Map<String, List<String>> fields) {
+    FormData data = FormData.empty();
+    data.fields().putAll(fields);
+    return data;
+  }
+
+  private ReferralOutline outline(FormData answers) {
+    return new ReferralOutline(blank.with(answers));
+  }
+
+  private FormFlow section(
+      Optional<ReferralDraft> draft, ReferralOutline outline, ReferralStep step) {
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "cases/referral/section.vm",
+                layout(step.section().heading()),
+                ReferralSectionPage.of(frame(draft), outline, step, form.errors())));
+  }
+
+  private FormPage answersPage(
+      Optional<ReferralDraft> draft,
+      ReferralOutline outline,
+      List<FieldError> errors,
+      ReferralCheckPage.Warnings warnings) {
+    return new FormPage(
+        "cases/referral/answers.vm",
+        layout("Check your answers"),
+        ReferralAnswersPage.of(frame(draft), outline, errors, warnings));
+  }
+
+  private ReferralFrame frame(Optional<ReferralDraft> draft) {
+    return new ReferralFrame(
+        blank.user().isPresent(),
+        url(),
+        blank.type().name(),
+        version(),
+        kept(),
+        draft.map(ReferralFrame::filesOf).orElse(List.of()),
+        drafts.largestFile(channel.owner()));
+  }
+
+  private String kept() {
+    Duration period = channel.owner().retention();
+    return period.toDays() > 1
+        ? Plural.count(period.toDays(), "day")
+        : Plural.count(period.toHours(), "hour");
+  }
+
+  private Response gone() {
+    return notice(
+        404,
+        "We cannot find these answers",
+        "Answers are deleted when you send or delete them, or "
+            + kept()
+            + " after you last used them."
+            + (blank.user().isPresent()
+                ? ""
+                : " They can be opened only in the same browser, with cookies allowed, until you close it."),
+        FormData.empty());
+  }
+
+  private Response alreadySent(int status, FormData typed) {
+    return notice(
+        status,
+        "This referral has been sent",
+        "Its answers can no longer be seen or changed here.",
+        typed,
+        "See its reference",
+        url() + "/" + RECEIPT);
+  }
+
+  private Response notice(int status, String title, String message, FormData typed) {
+    return notice(status, title, message, typed, "Start a new referral", channel.startUrl());
+  }
+
+  private Response notice(
+      int status, String title, String message, FormData typed, String link, String href) {
+    return PageResponses.show(
+        status,
+        "cases/referral/notice.vm",
+        layout(title),
+        new ReferralNoticePage(
+            blank.user().isPresent(), message, ReferralAnswersPage.asTyped(typed), link, href));
+  }
+
+  private Page layout(String title) {
+    return channel.layout(blank.type(), title);
+  }
+
+  private String version() {
+    return Integer.toString(blank.framework().version());
+  }
+
+  private String url() {
+    return channel.startUrl() + Urls.of(blank.type().id(), id);
+  }
+
+  private Response redirect(String page) {
+    return PageResponses.redirectTo(url() + "/" + page);
+  }
+}

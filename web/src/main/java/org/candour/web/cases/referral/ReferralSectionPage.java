@@ -1,0 +1,175 @@
+package org.candour.web.cases.referral;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.form.FieldKind;
+import org.candour.engine.family.FamilyFields;
+import org.candour.web.cases.referral.ReferralStep.Kind;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.form.DateWarnings;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Question;
+
+/**
+ * View model of one page of a referral.
+ *
+ * @param kind what it asks for, as in its URL
+ * @param folded the section's other people, one to a line
+ * @param item the heading of the person or entry that is open; empty if none is
+ * @param add the text of the button that adds another; empty if there is none
+ * @param full whether the form takes no more people
+ * @param queriedDates the dates that the user confirms by continuing
+ */
+public record ReferralSectionPage(
+    ReferralFrame frame,
+    String slug,
+    String kind,
+    String caption,
+    String heading,
+    List<Line> folded,
+    String item,
+    boolean removable,
+    List<Input> inputs,
+    String add,
+    boolean full,
+    String queriedDates,
+    ReferralPage.ReferrerSection referrer,
+    ReasonView rule) {
+  private static final int MOST_RADIOS = 8;
+  private static final int SUMMARY_LENGTH = 80;
+
+  /** A person or entry, with the button that opens their page. */
+  public record Line(String text, String note, String button, String slug) {}
+
+  /**
+   * A question, and how it is drawn.
+   *
+   * @param newEntry the page that adds to a list; empty if none can be added
+   */
+  public record Input(Question question, String widget, List<Line> entries, String newEntry) {}
+
+  static ReferralSectionPage of(
+      ReferralFrame frame, ReferralOutline outline, ReferralStep step, List<FieldError> errors) {
+    List<ReferralSection> sections = outline.sections();
+    DateWarnings dates = outline.form().dateWarnings();
+    boolean full =
+        Set.of(Kind.PEOPLE, Kind.FAMILY, Kind.RELATIVE).contains(step.kind())
+            && outline.newPerson(Kind.RELATIVE).isEmpty();
+    return new ReferralSectionPage(
+        frame,
+        step.slug(),
+        step.kind().name().toLowerCase(Locale.ROOT),
+        "Section " + (sections.indexOf(step.section()) + 1) + " of " + sections.size(),
+        step.section().heading(),
+        folded(outline, step),
+        item(outline, step),
+        new ReferralEdits(outline).canRemove(step),
+        outline.controls(step).stream()
+            .map(control -> input(outline, step, control, errors))
+            .toList(),
+        full ? "" : add(step),
+        full,
+        dates.errors().stream().anyMatch(errors::contains) ? dates.asked() : "",
+        outline.form().referrer().section(),
+        ReasonView.of(outline.form().type().referral().rule()));
+  }
+
+  private static String add(ReferralStep step) {
+    return switch (step.kind()) {
+      case PEOPLE, RELATIVE -> "Add another person";
+      case FAMILY -> "Add a family or household member";
+      case ENTRY -> "Add another entry";
+      default -> "";
+    };
+  }
+
+  private static String item(ReferralOutline outline, ReferralStep step) {
+    return switch (step.kind()) {
+      case PEOPLE ->
+          "Person "
+              + (1
+                  + outline.subjects().stream()
+                      .filter(subject -> subject.number() < step.number())
+                      .count());
+      case RELATIVE -> "Family or household member";
+      case DETAILS, ENTRY -> outline.title(step);
+      case HAPPENED ->
+          outline.subjects().size() > 1
+              ? "About "
+                  + (step.number() == 0 ? "the referral and " : "")
+                  + outline.person(step.number()).name()
+              : "";
+      default -> "";
+    };
+  }
+
+  private static List<Line> folded(ReferralOutline outline, ReferralStep open) {
+    Set<Kind> listed =
+        switch (open.kind()) {
+          case PEOPLE, RELATIVE -> Set.of(open.kind());
+          case FAMILY -> Set.of(Kind.DETAILS, Kind.RELATIVE);
+          default -> Set.of();
+        };
+    return outline.steps().stream()
+        .filter(step -> listed.contains(step.kind()) && !step.equals(open))
+        .map(step -> line(outline, step))
+        .toList();
+  }
+
+  private static Line line(ReferralOutline outline, ReferralStep step) {
+    ReferralPersonForm person = outline.person(step.number());
+    if (step.kind() != Kind.DETAILS) {
+      return new Line(person.description(), "", "Change", step.slug());
+    }
+    boolean answered = outline.inputs(step).stream().anyMatch(outline.data().fields()::containsKey);
+    return new Line(
+        person.name(), "Address and other details", answered ? "Change" : "Add", step.slug());
+  }
+
+  private static Input input(
+      ReferralOutline outline,
+      ReferralStep step,
+      ReferralControl control,
+      List<FieldError> errors) {
+    Question question = control.question().apply(errors);
+    if (control.isList()) {
+      return new Input(
+          question,
+          "list",
+          control.entries(outline.data()).stream()
+              .map(entry -> new Line(summary(outline, entry), "", "Change", entry.slug()))
+              .toList(),
+          control
+              .newEntry(outline.data())
+              .filter(entry -> step.kind() != Kind.FAMILY)
+              .map(ReferralStep::slug)
+              .orElse(""));
+    }
+    String widget =
+        switch (control.role()) {
+          case FamilyFields.DO_NOT_CONTACT, FamilyFields.STATUS -> "checkbox";
+          case ReferralPersonForm.DIED_FACT ->
+              control.field().kind() == FieldKind.YES_NO ? "harm" : "";
+          case ReferralPersonForm.HARM -> "harm";
+          case FamilyFields.DIED_ON ->
+              control.inputs().anyMatch(outline.data().fields()::containsKey)
+                      || !question.error().isEmpty()
+                  ? ""
+                  : "if-died";
+          default -> question.options().size() > MOST_RADIOS ? "select" : "";
+        };
+    return new Input(question, widget, List.of(), "");
+  }
+
+  private static String summary(ReferralOutline outline, ReferralStep entry) {
+    String text =
+        outline.controls(entry).stream()
+            .flatMap(part -> part.answer(outline.data()).stream())
+            .collect(Collectors.joining(", "));
+    return text.codePointCount(0, text.length()) > SUMMARY_LENGTH
+        ? text.substring(0, text.offsetByCodePoints(0, SUMMARY_LENGTH)) + "…"
+        : text;
+  }
+}

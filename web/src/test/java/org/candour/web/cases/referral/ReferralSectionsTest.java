@@ -1,0 +1,259 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PolicyTemplate;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.cases.PublicReferralRules;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ReferralSectionsTest {
+  private static final int PAGE_BUDGET = 40_000;
+  private static final ReferralFrame FRAME =
+      new ReferralFrame(
+          true,
+          "/p/partnership/refer/type-of-review/" + "0".repeat(26),
+          "Review",
+          "6",
+          "30 days",
+          List.of(),
+          1);
+
+  private static CasePageFixture fixture(String type) {
+    return CasePageFixture.all()
+        .filter(each -> each.type.id().equals(type))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Stream<CasePageFixture> templateAndExample() {
+    return Stream.concat(
+            new YamlPolicyTexts().templates().stream().map(PolicyTemplate::framework),
+            Stream.of(BundledFrameworks.framework(BundledFrameworks.example())))
+        .flatMap(
+            policy ->
+                policy.caseTypes().stream()
+                    .flatMap(type -> CasePageFixture.of(policy, type).stream()));
+  }
+
+  private static ReferralOutline blank(CasePageFixture fixture) {
+    return new ReferralOutline(ReferralForm.of(fixture.type, fixture.caller(), FormData.empty()));
+  }
+
+  private static ReferralStep step(String slug) {
+    return ReferralStep.parse(slug).orElseThrow();
+  }
+
+  private static ReferralOutline save(ReferralOutline outline, String slug, String... fields) {
+    return outline.with(new ReferralEdits(outline).save(step(slug), formData(fields)));
+  }
+
+  /** Renders a page with its errors, in the signed-in layout, which is the larger. */
+  static String html(ReferralOutline outline, String slug) {
+    Page layout = Page.of(outline.form().caller(), MenuSection.REFER, "Refer");
+    boolean check = slug.equals("check");
+    List<FieldError> errors =
+        check
+            ? outline.errors(CasePageFixture.NOW)
+            : outline.errors(step(slug), CasePageFixture.NOW);
+    FormPage page =
+        check
+            ? new FormPage(
+                "cases/referral/answers.vm",
+                layout,
+                ReferralAnswersPage.of(FRAME, outline, errors, ReferralCheckPage.Warnings.NONE))
+            : new FormPage(
+                "cases/referral/section.vm",
+                layout,
+                ReferralSectionPage.of(FRAME, outline, step(slug), errors));
+    return TestPageRenderer.html(FormFlow.of(form -> page).reject(outline.data(), errors));
+  }
+
+  private static ReferralOutline twoResidents() {
+    ReferralOutline outline =
+        save(
+            blank(fixture("adult-rapid-review")),
+            "people-0",
+            "fact-subject-name",
+            "Elsie Barrow",
+            "subject-harm",
+            "died",
+            "fact-died-on-year",
+            "2026");
+    outline =
+        save(
+            outline,
+            "people-1",
+            "relative-1-name",
+            "Walter Finch",
+            "relative-1-born-year",
+            "1941",
+            "relative-1-harm",
+            "harmed",
+            "relative-1-fact-incident-on-unknown",
+            "yes");
+    outline =
+        save(
+            outline,
+            "relative-2",
+            "relative-2-name",
+            "Susan",
+            "relative-2-relationship",
+            "daughter",
+            "relative-2-related-to",
+            "0");
+    outline =
+        save(
+            outline,
+            "relative-3",
+            "relative-3-name",
+            "Jean",
+            "relative-3-relationship",
+            "sister",
+            "relative-3-related-to",
+            "1");
+    return save(outline, "happened", "fact-abuse", "suspected", "fact-care-needs", "yes");
+  }
+
+  @Test
+  @Tag("long")
+  void every_bundled_policy_has_small_pages_that_ask_for_every_fact() {
+    Map<String, Integer> sizes = new TreeMap<>();
+    for (CasePageFixture fixture :
+        Stream.concat(CasePageFixture.all(), templateAndExample()).toList()) {
+      ReferralOutline outline =
+          blank(fixture)
+              .with(
+                  formData(
+                      "relative-1-subject",
+                      "yes",
+                      "relative-1-name",
+                      "Ann",
+                      "relative-2-name",
+                      "Bo"));
+      Stream<ReferralStep> entries =
+          outline.steps().stream()
+              .flatMap(step -> outline.controls(step).stream())
+              .filter(ReferralControl::isList)
+              .flatMap(list -> list.newEntry(outline.data()).stream());
+      Stream.concat(
+              Stream.concat(outline.steps().stream(), entries).map(ReferralStep::slug),
+              Stream.of("check"))
+          .forEach(
+              slug ->
+                  sizes.put(
+                      String.join(" ", fixture.framework.name(), fixture.type.id(), slug),
+                      html(outline, slug).getBytes(StandardCharsets.UTF_8).length));
+      assertThat(fixture.type.referral().facts())
+          .map(FormAnswers.FACT::concat)
+          .allMatch(
+              name ->
+                  outline.stepOf(name).isPresent()
+                      || outline.person(0).derived().containsKey(name));
+    }
+    assertThat(sizes.entrySet())
+        .isNotEmpty()
+        .filteredOn(page -> page.getValue() >= PAGE_BUDGET)
+        .isEmpty();
+  }
+
+  @Test
+  void one_answer_says_what_happened_and_child_or_adult_is_not_asked_again() {
+    ReferralOutline outline = twoResidents();
+    var referral = outline.form().command();
+
+    assertThat(outline.stepOf("fact-subject")).isEmpty();
+    assertThat(referral.facts())
+        .containsEntry("subject", new Value.Choice("adult"))
+        .containsEntry("died", new Value.YesNo(true));
+    assertThat(referral.family().orElseThrow().subjects().get(0))
+        .containsEntry("subject", new Value.Choice("adult"))
+        .containsEntry("died", new Value.YesNo(false))
+        .containsEntry("seriously-harmed", new Value.YesNo(true));
+    assertThat(html(outline, "check"))
+        .contains(
+            "Walter Finch, born 1941",
+            "Seriously harmed, date not known",
+            "Susan, Elsie Barrow’s daughter")
+        .doesNotContain("no longer ask");
+    assertThat(html(outline.with(outline.data().with("subject-harm", "neither")), "people-0"))
+        .contains("remove the date of death")
+        .doesNotContain("relative-1-name");
+  }
+
+  @Test
+  void removing_the_first_person_gives_nobody_else_their_answers_or_relatives() {
+    ReferralOutline before = twoResidents();
+    ReferralOutline after = before.with(new ReferralEdits(before).remove(step("people-0")));
+
+    assertThat(after.form().command().facts())
+        .containsEntry("subject-name", new Value.Text("Walter Finch"))
+        .containsEntry("died", new Value.YesNo(false))
+        .containsKeys("abuse", "born")
+        .doesNotContainKeys("died-on", "care-needs");
+    assertThat(html(after, "check"))
+        .contains("Jean, Walter Finch’s sister", "Susan: Select whose relative")
+        .doesNotContain("Elsie", "no longer ask");
+  }
+
+  @Test
+  void an_empty_page_adds_nobody() {
+    ReferralOutline outline = twoResidents();
+
+    assertThat(save(outline, "people-4", "relative-4-name", " ").steps())
+        .isEqualTo(outline.steps());
+    assertThat(save(outline, "relative-4", "relative-4-related-to", "0").steps())
+        .isEqualTo(outline.steps());
+  }
+
+  @Test
+  void the_choices_follow_the_statutory_review_that_each_type_leads_to() {
+    List<ReviewType> types =
+        new PublicReferralRules(fixture("adult-rapid-review").framework)
+            .types(LondonTime.dayOf(CasePageFixture.NOW));
+
+    assertThat(ReferralTopic.offered(types)).containsExactly(ReferralTopic.values());
+    assertThat(ReferralTopic.ADULT.among(types))
+        .extracting(ReviewType::id)
+        .containsExactly("adult-rapid-review");
+    assertThat(ReferralTopic.offered(List.of(fixture("case-referral").type)))
+        .containsExactly(ReferralTopic.CHILD);
+  }
+
+  @Test
+  void a_visitor_is_given_the_policys_warning() {
+    CasePageFixture fixture = fixture("practice-review");
+    ReviewType type = fixture.framework.pathway("rapid-review").orElseThrow();
+    var form =
+        ReferralForm.forPublic(
+            type, fixture.framework, formData("fact-place", "elsewhere-in-england"));
+
+    assertThat(
+            TestPageRenderer.page(
+                "cases/referral/answers.vm",
+                Page.plain("Check"),
+                ReferralAnswersPage.of(
+                    FRAME, new ReferralOutline(form), List.of(), ReferralCheckPage.Warnings.NONE)))
+        .contains("govuk-warning-text", "Send the referral");
+  }
+}
