@@ -183,6 +183,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_backup_that_only_verifies_the_bucket_is_not_restored_without_its_files_unless_allowed()
       throws Exception {
     Path small = newPath();

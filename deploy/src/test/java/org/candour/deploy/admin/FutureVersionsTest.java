@@ -96,6 +96,7 @@ class FutureVersionsTest {
   }
 
   @Test
+  @Tag("long")
   void are_compared_with_the_version_they_replace_whatever_they_were_based_on() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "southshire");
     VersionView schools = schools(office);
@@ -120,6 +121,7 @@ class FutureVersionsTest {
   }
 
   @Test
+  @Tag("long")
   void leave_it_to_a_draft_whether_the_changes_of_one_that_was_withdrawn_stay() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "westshire");
     VersionView schools = schools(office);
@@ -143,6 +145,7 @@ class FutureVersionsTest {
   }
 
   @Test
+  @Tag("long")
   void can_be_sent_again_without_the_changes_of_one_that_was_withdrawn() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "eastshire");
     VersionView schools = schools(office);
@@ -173,6 +176,7 @@ class FutureVersionsTest {
   }
 
   @Test
+  @Tag("long")
   void can_have_another_between_them() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "farshire");
     int first = office.inForce();

@@ -65,6 +65,7 @@ class NewerVersionTest {
   }
 
   @Test
+  @Tag("long")
   void is_offered_after_an_upgrade_and_takes_effect_only_once_approved() {
     PolicyEditingFixture dudley = openedOn(3, "dudley", "dudley-council", "business-manager");
     int newest = BundledFrameworks.newestVersion(dudley.partnership());
@@ -93,6 +94,7 @@ class NewerVersionTest {
   }
 
   @Test
+  @Tag("long")
   void keeps_the_changes_of_a_version_that_is_not_in_force_yet() {
     PolicyEditingFixture stockport =
         openedOn(1, "stockport", "safeguarding-children-unit", "head-of-safeguarding");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class PolicyDraftIT extends BrowserTest {
 
   @Test
+  @Tag("long")
   void written_by_one_and_approved_by_another_without_scripts() {
     flow(pageWithoutJavaScript(), farFutureDate(), false);
   }
