@@ -25,10 +25,11 @@ public record CaseListResponse(
       Optional<Instant> nextDue,
       List<ReviewProgressResponse> reviews) {}
 
-  static CaseListResponse of(ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> marked) {
+  static CaseListResponse of(
+      ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> marked, boolean earlierClient) {
     ListRows.Page<ListRows.CaseRow> page = marked.cases();
     return new CaseListResponse(
-        rows(page.rows()),
+        rows(page.rows(), earlierClient),
         page.number(),
         page.pages(),
         page.total(),
@@ -36,9 +37,10 @@ public record CaseListResponse(
         Optional.empty());
   }
 
-  static CaseListResponse changed(ListRows.WithCursor<List<ListRows.CaseRow>> marked) {
+  static CaseListResponse changed(
+      ListRows.WithCursor<List<ListRows.CaseRow>> marked, boolean earlierClient) {
     return new CaseListResponse(
-        rows(marked.cases()),
+        rows(marked.cases(), earlierClient),
         1,
         1,
         marked.cases().size(),
@@ -46,7 +48,7 @@ public record CaseListResponse(
         Optional.of(marked.more()));
   }
 
-  private static List<Row> rows(List<ListRows.CaseRow> rows) {
+  private static List<Row> rows(List<ListRows.CaseRow> rows, boolean earlierClient) {
     return rows.stream()
         .map(
             r ->
@@ -54,7 +56,7 @@ public record CaseListResponse(
                     r.reference(),
                     r.title(),
                     r.reviewType(),
-                    r.status(),
+                    earlierClient && r.wasPassedOn() ? "concluded" : r.status(),
                     r.received(),
                     r.nextDue(),
                     r.reviews().stream()

@@ -22,6 +22,7 @@ import org.candour.api.common.filter.Compressed;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.filter.ReturnPreference;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.CaseService;
@@ -75,8 +76,10 @@ public class CasesResource extends AbstractResource {
       @QueryParam("page") @Nullable String page,
       @QueryParam("since") @Nullable String since) {
     TenantUser user = caller().user();
+    boolean earlierClient =
+        ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
     return QueryParams.cursor("since", since)
-        .map(mark -> CaseListResponse.changed(listService.changed(user, mark)))
+        .map(mark -> CaseListResponse.changed(listService.changed(user, mark), earlierClient))
         .orElseGet(
             () ->
                 CaseListResponse.of(
@@ -84,7 +87,8 @@ public class CasesResource extends AbstractResource {
                         user,
                         text,
                         new CaseListFilter(status, new ReviewFilter(type, stage, outcome)),
-                        QueryParams.page(page))));
+                        QueryParams.page(page)),
+                    earlierClient));
   }
 
   /** Creates a case and its first review from a referral. */

@@ -7,7 +7,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,9 +59,7 @@ public class JournalResource extends AbstractResource {
    * details, so gets it only once the chain continues from it.
    */
   private List<JournalEntry> historyForClient(CaseView view) {
-    String version = header(ApiVersionFallbacks.HEADER);
-    boolean released =
-        version == null || !LocalDate.parse(version).isAfter(ApiVersionFallbacks.DECEMBER_30);
+    boolean released = ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
     int end = view.history().size();
     while (released && end > 0 && view.history().get(end - 1).event() instanceof ProtectionEvent) {
       end--;

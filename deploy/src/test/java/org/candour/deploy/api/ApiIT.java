@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -1015,6 +1016,28 @@ class ApiIT {
     dudley.post(DUDLEY + "/callbacks/" + callback + "/end", "").expectStatus(200);
     assertTrue(made.body().at("/made/secret").asText().startsWith("whsec_"));
     assertEquals("", made.header("Content-Encoding"));
+  }
+
+  @Test
+  void a_case_that_was_passed_on_is_concluded_for_a_released_client() {
+    String reference = refer();
+    String at = MK + "/cases/" + reference;
+    team.post(
+            at + "/entries",
+            "{'do': 'pass-to-area', 'area': 'Northshire', 'agreed': '" + TestClock.today() + "'}",
+            "If-Match",
+            team.get(at).header("ETag"))
+        .expectStatus(200);
+
+    Map.of("2026-12-30", "concluded", "2026-12-31", "passed-on")
+        .forEach(
+            (version, status) ->
+                assertEquals(
+                    status,
+                    team.getWith(MK + "/cases?text=" + reference, "Candour-Description", version)
+                        .body()
+                        .at("/cases/0/status")
+                        .asText()));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.LoadState;
+import com.microsoft.playwright.options.SelectOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,9 @@ public final class ReferralDriver {
         answers,
         button -> {
           user.answersTheRest();
+          user.page().locator("select[name^='answer-']").all().stream()
+              .filter(list -> list.inputValue().isEmpty())
+              .forEach(list -> list.selectOption(new SelectOption().setIndex(1)));
           user.page()
               .locator(
                   "fieldset:has(button[value^='entry-']) input[name$='-none'], #answer-family-none")

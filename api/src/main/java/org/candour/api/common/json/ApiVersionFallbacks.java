@@ -49,6 +49,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.WebhookEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fallbacks for codes added after the first API version, keyed by enum constant or class. A client
@@ -530,6 +531,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
 
   public ApiVersionFallbacks {
     all = Map.copyOf(all);
+  }
+
+  /** Whether a request with this {@link #HEADER} was written for release 1.0.0 or earlier. */
+  public static boolean predatesDecember31(@Nullable String header) {
+    return header == null || LocalDate.parse(header).isBefore(DECEMBER_31);
   }
 
   /** Returns the dates of all API versions, oldest first. */

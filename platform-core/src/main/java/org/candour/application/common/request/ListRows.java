@@ -75,12 +75,16 @@ public final class ListRows {
       Optional<Found> found) {
     /** Whether it was opened by mistake or passed on, so that its reviews' stages would mislead. */
     public boolean wasClosedEarly() {
-      return status.equals(JournalWriter.MISTAKE) || status.equals(JournalWriter.PASSED_ON);
+      return status.equals(JournalWriter.MISTAKE) || wasPassedOn();
+    }
+
+    public boolean wasPassedOn() {
+      return status.equals(JournalWriter.PASSED_ON);
     }
 
     /** Returns the status formatted for display. */
     public String statusLabel() {
-      if (status.equals(JournalWriter.PASSED_ON)) {
+      if (wasPassedOn()) {
         return "Passed to another area";
       }
       return status.substring(0, 1).toUpperCase(Locale.UK) + status.substring(1).replace('-', ' ');
