@@ -88,13 +88,19 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
 
   private void validateDeathOfFirst(Family changed) {
     Facts facts = context.assessment().facts();
-    if (!Family.saysDied(facts)
-        && facts
+    Optional<String> saysAlive =
+        facts
             .idsOf(Meaning.SUBJECT_DIED)
-            .anyMatch(id -> facts.meanings().isNo(id, facts.of(id)))) {
+            .filter(id -> facts.meanings().isNo(id, facts.of(id)))
+            .findFirst();
+    if (!Family.saysDied(facts) && saysAlive.isPresent()) {
+      String question =
+          saysAlive.map(context.framework().facts()::get).map(Field::label).orElse(saysAlive.get());
       refuse(
           FamilyFields.DIED_ON,
-          "The case details say that this person has not died. Change that answer, or remove the date of death.");
+          "The answer to “"
+              + question
+              + "” says that this person has not died. Change that answer, or remove the date of death.");
     }
     validateDates(changed.withFacts(facts, context.framework()).subject());
   }

@@ -57,6 +57,11 @@ public record SubjectFields(Framework framework) {
         .map(Field::id);
   }
 
+  /** Whether a fact, or the referral question that repeats it, describes one person. */
+  public boolean isOwn(String id) {
+    return own().anyMatch(id::equals);
+  }
+
   /** Returns the facts to ask for in a case with reviews of these types. */
   public List<Field> askedBy(List<ReviewType> types) {
     return framework.facts().values().stream()

@@ -26,6 +26,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.SubjectFields;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.ReferredPerson;
 import org.candour.engine.text.FormattedAnswer;
@@ -66,7 +67,7 @@ public record SentReferral(
 
   /** Returns every answer under the numbered headings that notes and the API use. */
   public List<Part> parts() {
-    List<Part> parts = general(referral.facts());
+    List<Part> parts = general(referral.facts(), referral.answers());
     parts.add(part("More about the person", FamilyFields.ofSubject(), people().get(0).details()));
     for (int index = 0; index < relatives().size(); index++) {
       parts.add(relative(index));
@@ -93,7 +94,14 @@ public record SentReferral(
                         member.id(),
                         member.name().orElseGet(() -> family.nameWithRelationship(member))))
             .toList();
-    List<Part> parts = general(shared);
+    Map<String, Value> asked = new HashMap<>(referral.answers());
+    asked.entrySet().removeAll(referral.facts().entrySet());
+    SubjectFields fields = new SubjectFields(framework);
+    List<FormattedAnswer> aboutFirst =
+        subjects().isEmpty()
+            ? List.of()
+            : take(questions().stream().filter(field -> fields.isOwn(field.id())).toList(), asked);
+    List<Part> parts = general(shared, asked);
     for (ReferredPerson person :
         people().stream().sorted(Comparator.comparing(each -> each.facts().isEmpty())).toList()) {
       boolean first = person.position() == 0;
@@ -111,6 +119,9 @@ public record SentReferral(
           first ? 0 : answers.size(),
           part(title, framework.facts().values(), first ? own : person.facts().orElse(Map.of()))
               .answers());
+      if (first) {
+        answers.addAll(aboutFirst);
+      }
       parts.add(new Part(title, answers));
     }
     return answered(parts);
@@ -166,8 +177,8 @@ public record SentReferral(
     return parts.stream().filter(part -> !part.answers().isEmpty()).toList();
   }
 
-  private List<Part> general(Map<String, Value> facts) {
-    Map<String, Value> answers = new HashMap<>(referral.answers());
+  private List<Part> general(Map<String, Value> facts, Map<String, Value> given) {
+    Map<String, Value> answers = new HashMap<>(given);
     List<FormattedAnswer> referrer = new ArrayList<>();
     referrer.add(
         new FormattedAnswer(

@@ -15,6 +15,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
@@ -55,7 +56,12 @@ public class SetAsideController extends AbstractController {
   @Inject CaseService caseService;
 
   public record View(
-      String caseTitle, String action, String back, boolean canPassOn, String agreed) {}
+      String caseTitle,
+      String action,
+      String back,
+      boolean canPassOn,
+      String agreed,
+      List<String> notAnswered) {}
 
   @GET
   public Response form() {
@@ -118,6 +124,7 @@ public class SetAsideController extends AbstractController {
             back + "/set-aside",
             back,
             view.assessment().matter().isEmpty(),
-            agreed));
+            agreed,
+            OutstandingReturnsWarning.of(view)));
   }
 }

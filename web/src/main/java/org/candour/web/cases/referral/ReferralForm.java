@@ -138,7 +138,7 @@ record ReferralForm(
             edits().shown(),
             dateWarnings().asked());
     List<Question> questions =
-        ownQuestions().stream().map(asked -> question(asked, errors)).toList();
+        ownQuestions().stream().map(asked -> question(asked, asked.field(), errors)).toList();
 
     return new ReferralPage(
         type.name(),
@@ -312,10 +312,10 @@ record ReferralForm(
         .toList();
   }
 
-  Question question(PathwayQuestion question, List<FieldError> errors) {
+  Question question(PathwayQuestion question, Field shown, List<FieldError> errors) {
     return Question.of(
         FormAnswers.ANSWER + question.field().id(),
-        question.field(),
+        shown,
         question.rule(),
         question.rule().isPresent() && question.mustBe().isEmpty(),
         formData,

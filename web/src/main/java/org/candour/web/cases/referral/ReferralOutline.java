@@ -162,7 +162,24 @@ final class ReferralOutline {
 
   private ReferralControl control(PathwayQuestion asked) {
     String name = FormAnswers.ANSWER + asked.field().id();
-    return new ReferralControl(name, name, asked.field(), errors -> typed.question(asked, errors));
+    return new ReferralControl(
+        name,
+        name,
+        asked.field(),
+        errors -> typed.question(asked, labelled(asked.field()), errors));
+  }
+
+  private Field labelled(Field question) {
+    return subjectOf(question)
+        .map(name -> question.withLabel(name + ": " + question.label()))
+        .orElse(question);
+  }
+
+  /** Names the first of several subjects, if one of the referral's questions is about them. */
+  private Optional<String> subjectOf(Field question) {
+    return subjects().size() > 1 && new SubjectFields(typed.framework()).isOwn(question.id())
+        ? Optional.of(person(0).name())
+        : Optional.empty();
   }
 
   private ReferralControl control(ReferralStep entry, GroupSubfield part) {
@@ -279,10 +296,11 @@ final class ReferralOutline {
 
   /** Says whom a fact under "What happened" is about, if there are several subjects. */
   Optional<String> whose(ReferralStep step, ReferralControl control) {
-    if (step.kind() != Kind.HAPPENED
-        || subjects().size() < 2
-        || !control.role().startsWith(FormAnswers.FACT)) {
+    if (step.kind() != Kind.HAPPENED || subjects().size() < 2) {
       return Optional.empty();
+    }
+    if (!control.role().startsWith(FormAnswers.FACT)) {
+      return subjectOf(control.field());
     }
     return Optional.of(
         step.number() == 0 && SubjectFields.isShared(control.field())

@@ -18,6 +18,14 @@ public final class OutstandingReturnsWarning {
     return DECISION_ACTS.contains(act) ? of(view, review) : List.of();
   }
 
+  /** Returns the name of each such agency in any review of the case. */
+  public static List<String> of(CaseView view) {
+    return view.assessment().reviews().stream()
+        .flatMap(review -> of(view, review.review()).stream())
+        .distinct()
+        .toList();
+  }
+
   /** Returns the name of each such agency. */
   public static List<String> of(CaseView view, String review) {
     return view.assessment().review(review).stream()

@@ -1,5 +1,6 @@
 package org.candour.web.cases.ending;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.refused;
 import static org.candour.web.TestPageRenderer.submitted;
@@ -7,14 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.LocalDate;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
+import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,5 +75,22 @@ class OpenedByMistakePagesTest {
                 .with("agreed-year", "2026"));
     assertTrue(check.contains("3 March 2026"), check);
     assertFalse(check.contains("mistake"), check);
+  }
+
+  @Test
+  void name_the_agencies_to_tell_if_it_was_passed_on() {
+    CaseView view =
+        CasePageFixture.all()
+            .map(each -> each.advance().view())
+            .filter(each -> !OutstandingReturnsWarning.of(each, "review-1").isEmpty())
+            .findFirst()
+            .orElseThrow();
+    FormData data =
+        formData("cause", "passed-on", "area", "Eastshire")
+            .with("agreed", LocalDate.of(2026, 3, 3));
+
+    assertThat(submitted(SetAsideController.flow(view), data))
+        .containsSubsequence(
+            "Agencies you need to tell", OutstandingReturnsWarning.of(view, "review-1").get(0));
   }
 }

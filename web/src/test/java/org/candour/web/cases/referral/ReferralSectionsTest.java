@@ -1,20 +1,30 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.candour.web.TestPageRenderer.formData;
 
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.request.PolicyTemplate;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.cases.PublicReferralRules;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
@@ -255,5 +265,62 @@ class ReferralSectionsTest {
                 ReferralAnswersPage.of(
                     FRAME, new ReferralOutline(form), List.of(), ReferralCheckPage.Warnings.NONE)))
         .contains("govuk-warning-text", "Send the referral");
+  }
+
+  @Test
+  void a_question_about_one_person_names_the_first_subject() {
+    Framework policy = BundledFrameworks.framework(new PartnershipId("dudley"));
+    ReviewType type =
+        policy.caseTypes().stream()
+            .filter(
+                each ->
+                    each.referral().questions().stream()
+                        .anyMatch(asked -> asked.field().id().equals("care-needs")))
+            .findFirst()
+            .orElseThrow();
+    String name =
+        type.referral().facts().stream()
+            .filter(id -> policy.meanings().of(id) == Meaning.SUBJECT_NAME)
+            .findFirst()
+            .orElseThrow();
+    ReferralOutline outline =
+        new ReferralOutline(
+                ReferralForm.of(
+                    type,
+                    CasePageFixture.of(policy, policy.caseTypes().get(0)).orElseThrow().caller(),
+                    FormData.empty()))
+            .with(
+                formData(
+                    "agency",
+                    policy.agencies().keySet().iterator().next(),
+                    "fact-" + name,
+                    "Elsie",
+                    "answer-care-needs",
+                    "yes",
+                    "relative-1-subject",
+                    "yes",
+                    "relative-1-name",
+                    "Walter"));
+
+    assertThat(List.of(html(outline, "happened"), html(outline, "check")))
+        .allMatch(page -> page.contains("Elsie: The adult has care and support needs"));
+    assertThat(new SentReferral(outline.form().command(), policy, List.of()).namedParts())
+        .filteredOn(
+            part -> part.answers().toString().contains("The adult has care and support needs"))
+        .map(SentReferral.Part::title)
+        .containsExactly("Elsie, a subject of the referral");
+  }
+
+  @Test
+  void a_date_of_death_is_refused_with_the_question_that_contradicts_it() {
+    Framework policy = BundledFrameworks.framework(new PartnershipId("stockport"));
+    CasePageFixture fixture = CasePageFixture.of(policy, policy.caseTypes().get(0)).orElseThrow();
+    var death =
+        new FamilyEvent.FamilyMemberChanged(
+            Family.SUBJECT,
+            Map.of(FamilyFields.DIED_ON, new Value.Moment(new OnDate(LocalDate.of(2026, 3, 1)))));
+
+    assertThatThrownBy(() -> fixture.reported(death))
+        .hasMessageContaining("The answer to “Type of incident” says");
   }
 }
