@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
 import org.candour.web.cases.referral.ReferralStep.Kind;
@@ -137,14 +139,18 @@ record ReferralEdits(ReferralOutline outline) {
                         || !control.role().startsWith(FormAnswers.FACT))
             .flatMap(this::inputs)
             .collect(Collectors.toSet());
-    FormData moved = without(data, own::contains);
+    Map<String, ReferralControl> questions = questionsAboutFirstSubject();
+    Set<String> answers =
+        questions.values().stream().flatMap(this::inputs).collect(Collectors.toSet());
+    FormData moved = without(data, name -> own.contains(name) || answers.contains(name));
     Map<String, String> targets = new HashMap<>();
     controls(outline.with(moved).person(0))
         .forEach(control -> targets.put(control.role(), control.name()));
     for (ReferralControl source : controls(second).toList()) {
       String target =
           source.name().startsWith(ReferralSubjectsForm.prefix(second.number()))
-              ? FormAnswers.FACT + source.field().id()
+              ? (questions.containsKey(source.field().id()) ? FormAnswers.ANSWER : FormAnswers.FACT)
+                  + source.field().id()
               : targets.get(source.role());
       if (target != null && inputs(source).anyMatch(data.fields()::containsKey)) {
         for (String input : inputs(source).toList()) {
@@ -153,6 +159,18 @@ record ReferralEdits(ReferralOutline outline) {
       }
     }
     return answersIn(withoutPerson(relink(moved, second.number(), "0"), second));
+  }
+
+  /** Returns the referral's own questions that describe one person, by id. */
+  private Map<String, ReferralControl> questionsAboutFirstSubject() {
+    ReferralForm form = outline.form();
+    return form.ownQuestions().stream()
+        .map(PathwayQuestion::field)
+        .filter(field -> new SubjectFields(form.framework()).isOwn(field.id()))
+        .collect(
+            Collectors.toMap(
+                Field::id,
+                field -> ReferralControl.of(FormAnswers.ANSWER, field, true, outline.data())));
   }
 
   private Stream<String> inputs(ReferralControl control) {

@@ -309,6 +309,12 @@ class ReferralSectionsTest {
             part -> part.answers().toString().contains("The adult has care and support needs"))
         .map(SentReferral.Part::title)
         .containsExactly("Elsie, a subject of the referral");
+
+    ReferralStep first = ReferralStep.parse("people-0").orElseThrow();
+    assertThat(new ReferralEdits(outline).remove(first).text("answer-care-needs")).isEmpty();
+    FormData both = outline.data().with(ReferralSubjectsForm.prefix(1) + "care-needs", "no");
+    assertThat(new ReferralEdits(outline.with(both)).remove(first).text("answer-care-needs"))
+        .isEqualTo("no");
   }
 
   @Test
