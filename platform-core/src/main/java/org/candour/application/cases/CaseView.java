@@ -347,6 +347,7 @@ public record CaseView(
       return framework().register().agencyName(review.agency());
     }
     return referrals().of(review.review()).stream()
+        .map(referral -> referral.acceptance().orElse(referral))
         .filter(CaseReferral::openedReview)
         .findFirst()
         .map(CaseReferral::from)

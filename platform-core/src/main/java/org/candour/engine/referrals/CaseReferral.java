@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Meaning;
@@ -25,6 +27,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param entry the entry that holds its answers, dated when the referral was received
  * @param framework the version of the policy whose form was filled in
  * @param people the person referred, then the others
+ * @param acceptance the opening of the review led by another area as which it was accepted
  */
 public record CaseReferral(
     KnownEntry entry,
@@ -33,7 +36,8 @@ public record CaseReferral(
     String type,
     String agency,
     Map<String, Value> answers,
-    List<ReferredPerson> people) {
+    List<ReferredPerson> people,
+    Optional<CaseReferral> acceptance) {
   private static final Set<Meaning> ACCOUNTS =
       Set.of(Meaning.ACCOUNT, Meaning.PRESENT_SAFETY, Meaning.PROCEEDINGS);
 
@@ -50,6 +54,14 @@ public record CaseReferral(
 
   public boolean openedReview() {
     return entry.event() instanceof ReviewEvent.ReviewOpened;
+  }
+
+  /** Returns the entry that holds the answer to a question. */
+  public long sequenceOf(Field question) {
+    return acceptance
+        .filter(opening -> askedOnAcceptance().contains(question))
+        .orElse(this)
+        .sequence();
   }
 
   /** Whether it is stored as a {@link ReferralNote}. */
@@ -106,7 +118,56 @@ public record CaseReferral(
 
   /** Returns its questions. The referral that opened a review follows it to a newer policy. */
   public Stream<Field> questions(ReviewType current) {
-    return (openedReview() ? current : framework.pathway(type).orElse(current))
-        .referral().questions().stream().map(PathwayQuestion::field);
+    return Stream.concat(
+        askedOnAcceptance().stream(),
+        fields(openedReview() ? current : framework.pathway(type).orElse(current)));
+  }
+
+  /** Returns the questions that were answered when it was accepted, such as which area leads. */
+  public List<Field> askedOnAcceptance() {
+    return acceptance.stream()
+        .flatMap(CaseReferral::formFields)
+        .filter(
+            field ->
+                answers.containsKey(field.id()) && !entry.event().answers().containsKey(field.id()))
+        .toList();
+  }
+
+  /** Whether this opening was made from that referral, and contradicts none of its answers. */
+  boolean accepts(CaseReferral sent) {
+    return openedReview()
+        && !sent.openedReview()
+        && review.equals(sent.review())
+        && framework.pathway(type).filter(ReviewType::isLedElsewhere).isPresent()
+        && entry.entry().metadata().recorded().equals(sent.entry().entry().metadata().recorded())
+        && formFields()
+            .map(Field::id)
+            .filter(id -> answers.containsKey(id) && sent.answers().containsKey(id))
+            .allMatch(id -> Objects.equals(answers.get(id), sent.answers().get(id)));
+  }
+
+  /** Adds the opening's answers, except those that it copied from this referral. */
+  CaseReferral acceptedAs(CaseReferral opening) {
+    Map<String, Value> all = new HashMap<>(answers);
+    for (Field field : opening.formFields().toList()) {
+      Value value = opening.answers().get(field.id());
+      boolean copied =
+          field.meaning() == Meaning.ACCOUNT
+              && value != null
+              && (answers.containsValue(value) || facts().containsValue(value));
+      if (value != null && !copied) {
+        all.putIfAbsent(field.id(), value);
+      }
+    }
+    return new CaseReferral(
+        entry, review, framework, type, agency, all, people, Optional.of(opening));
+  }
+
+  private Stream<Field> formFields() {
+    return framework.pathway(type).stream().flatMap(CaseReferral::fields);
+  }
+
+  private static Stream<Field> fields(ReviewType type) {
+    return type.referral().questions().stream().map(PathwayQuestion::field);
   }
 }

@@ -43,7 +43,8 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
                 opened.type(),
                 opened.agency(),
                 open(opened),
-                peopleAround(index)));
+                peopleAround(index),
+                Optional.empty()));
       } else if (entry.isActive()
           && entry.event() instanceof FurtherReferralEvent.ReferralAdded added) {
         all.add(
@@ -62,6 +63,13 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
       }
     }
     all.sort(Comparator.comparing(CaseReferral::sequence));
+    // A referral accepted as led by another area is stored as an opening, and then as it was sent.
+    for (int at = all.size() - 1; at > 0; at--) {
+      if (all.get(at - 1).accepts(all.get(at))) {
+        CaseReferral sent = all.remove(at);
+        all.set(at - 1, sent.acceptedAs(all.get(at - 1)));
+      }
+    }
     return all;
   }
 
@@ -70,7 +78,15 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
   }
 
   public Optional<CaseReferral> find(long sequence) {
-    return all().stream().filter(referral -> referral.sequence() == sequence).findFirst();
+    return all().stream()
+        .filter(
+            referral ->
+                referral.sequence() == sequence
+                    || referral
+                        .acceptance()
+                        .filter(opening -> opening.sequence() == sequence)
+                        .isPresent())
+        .findFirst();
   }
 
   /** Whether an entry, such as a file, was recorded together with this referral. */
@@ -172,7 +188,8 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
                 at ->
                     new ReferredPerson(
                         at, details.getOrDefault(at, Map.of()), Optional.ofNullable(facts.get(at))))
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   /** A referral that opens a review is stored as its facts, the opening, and then its family. */

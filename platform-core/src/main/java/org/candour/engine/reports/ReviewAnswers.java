@@ -120,7 +120,7 @@ public record ReviewAnswers(
                     answer.value(),
                     origin,
                     alone ? "Referral" : referral.title(),
-                    referral.sequence()))
+                    referral.sequenceOf(answer.field())))
         .filter(answer -> !answer.text().isEmpty());
   }
 

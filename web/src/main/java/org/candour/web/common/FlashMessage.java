@@ -19,6 +19,8 @@ public enum FlashMessage {
   REFERRED("Referral received. The review has started."),
   REFERRAL_ACCEPTED("Referral accepted. Its deadlines count from when it was received."),
   REFERRAL_ADDED("The referral has been added to this case, with any files."),
+  WARNING_TO_ADD(
+      "The referral has been added. It warns about someone who is not in the case yet. Add them to the family now, and select “Do not contact” if they must not be approached."),
   REFERRAL_DECLINED("Referral declined."),
   REFERRALS_DECLINED("The referrals that you selected have been declined."),
   REFERRAL_ERASED("The referral has been erased."),
@@ -226,6 +228,7 @@ public enum FlashMessage {
   static boolean isWarning(String text) {
     return Stream.of(
             NOT_COUNTED,
+            WARNING_TO_ADD,
             OUTCOME_WITHOUT_EFFECT,
             NOT_REMINDED,
             NOT_SENT_AGAIN,

@@ -47,7 +47,6 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.ReferralSummary;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageModel;
 import org.candour.web.common.PageResponses;
@@ -178,8 +177,8 @@ class FurtherReferralTest {
         .submit(
             data,
             options -> desk.execute("mo", form.command(data)),
-            "/",
-            FlashMessage.REFERRAL_ADDED);
+            form.next(data),
+            form.message(data));
   }
 
   private static String html(Response response) {
@@ -470,8 +469,25 @@ reviews:
         .contains("Eastshire", ACCOUNT);
     List<FileView> files =
         desk.attachments.list(mo, new AttachmentTarget.InCase(opened)).orElseThrow().files();
-    assertThat(CaseReferralController.View.of(view, view.referrals().all().get(1), files).files())
-        .hasSize(1);
+    assertThat(view.referrals().all()).hasSize(1);
+    CaseReferral only = view.referrals().all().get(0);
+    var read = CaseReferralController.View.of(view, only, files);
+    assertThat(read.files()).hasSize(1);
+    assertThat(read.parts().toString()).contains("Lead area", "Eastshire", ACCOUNT);
+    assertThat(only.quotable(view.assessment().reviews().get(0).type()))
+        .extracting(answer -> answer.value().displayText())
+        .containsOnlyOnce("Eastshire", ACCOUNT);
+  }
+
+  @Test
+  void a_warning_about_someone_who_is_not_listed_leads_to_adding_them() {
+    AddReferralForm form = form(fromPolice(ACCOUNT, false));
+    FormData unlisted = choices(form).with("unlisted", "yes");
+    assertThat(html(submit(form, unlisted)))
+        .contains("You entered a warning", "someone who is not listed");
+    assertThat(submit(form, unlisted.with("warnings", "yes")).getLocation().toString())
+        .contains("/family/add", "warning_to_add");
+    assertThat(view("mo").referrals().all()).hasSize(2);
   }
 
   @Test

@@ -37,7 +37,14 @@ import org.candour.engine.text.FormattedAnswer;
  * @param framework the version of the policy whose form they filled in
  */
 public record SentReferral(
-    ReferralCommand.Refer referral, Framework framework, List<FileView> files) {
+    ReferralCommand.Refer referral,
+    Framework framework,
+    List<FileView> files,
+    List<Field> askedOnAcceptance) {
+  public SentReferral(ReferralCommand.Refer referral, Framework framework, List<FileView> files) {
+    this(referral, framework, files, List.of());
+  }
+
   /** The answers under one heading. */
   public record Part(String title, List<FormattedAnswer> answers) {}
 
@@ -167,9 +174,11 @@ public record SentReferral(
   }
 
   private List<Field> questions() {
-    return framework.pathway(referral.type()).stream()
-        .flatMap(type -> type.referral().questions().stream())
-        .map(PathwayQuestion::field)
+    return Stream.concat(
+            askedOnAcceptance.stream(),
+            framework.pathway(referral.type()).stream()
+                .flatMap(type -> type.referral().questions().stream())
+                .map(PathwayQuestion::field))
         .toList();
   }
 
@@ -230,7 +239,8 @@ public record SentReferral(
         new ReferralCommand.Refer(
             held.type(), held.agency(), held.facts(), held.answers(), Optional.of(family)),
         held.framework(),
-        List.of());
+        List.of(),
+        held.askedOnAcceptance());
   }
 
   private Part relative(int index) {

@@ -27,13 +27,7 @@ record PackedEntries(
   Optional<Boolean> answer(Prefill source) {
     return switch (source) {
       case REVIEWER_NAMED, EARLIEST_REMOVAL -> Optional.empty();
-      case REFERRAL_IN_PACK ->
-          Optional.of(
-              isPacked(
-                      event ->
-                          event instanceof ReviewEvent.ReviewOpened opened
-                              && opened.review().equals(review.review()))
-                  && hasFurtherReferrals());
+      case REFERRAL_IN_PACK -> Optional.of(hasOpening() && hasFurtherReferrals());
       case RETURNS_IN_PACK ->
           review.steps().stream()
               .filter(
@@ -72,5 +66,16 @@ record PackedEntries(
         .map(entry -> caseId + "/" + entry.sequence())
         .filter(key -> keys.stream().anyMatch(k -> k.equals(key) || k.startsWith(key + ".")))
         .isPresent();
+  }
+
+  /** The opening of a review led elsewhere may be packed within the referral that was sent. */
+  private boolean hasOpening() {
+    return isPacked(
+        event ->
+            (event instanceof ReviewEvent.ReviewOpened opened
+                    && opened.review().equals(review.review()))
+                || (review.type().isLedElsewhere()
+                    && event instanceof FurtherReferralEvent.ReferralAdded added
+                    && added.review().equals(review.review())));
   }
 }

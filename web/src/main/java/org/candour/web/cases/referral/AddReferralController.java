@@ -22,7 +22,6 @@ import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -57,8 +56,8 @@ public class AddReferralController extends AbstractController {
                 .submit(
                     data,
                     options -> inbox.execute(user(), form.command(data), options),
-                    CaseHeader.url(form.target().caller(), form.target().reference()),
-                    FlashMessage.REFERRAL_ADDED));
+                    form.next(data),
+                    form.message(data)));
   }
 
   private Response withForm(

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.ContactWarning;
@@ -21,6 +22,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relationship;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -146,13 +148,13 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
   }
 
   private List<FieldError> warningErrors(FormData data) {
-    boolean none = warnings(data).isEmpty();
+    boolean none = warnings(data).isEmpty() && !warnsOfUnlisted(data);
     return data.is(WARNINGS, none ? "yes" : "no")
         ? List.of(
             FieldError.input(
                 WARNINGS,
                 none
-                    ? "Select “Do not contact” or enter a safety warning. If there is none to add, select no"
+                    ? "Select “Do not contact”, enter a safety warning or select that the person is not listed. If there is none to add, select no"
                     : "You entered a warning. Select yes to keep it, or remove it"))
         : List.of();
   }
@@ -231,5 +233,19 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
         .removeIf(
             date -> !(date.open() instanceof Value.Moment || date.open() instanceof Value.Partly));
     return dates;
+  }
+
+  private static boolean warnsOfUnlisted(FormData data) {
+    return data.is("unlisted", "yes");
+  }
+
+  /** Returns the page that follows: the case, or the form to add whoever the warning is about. */
+  String next(FormData data) {
+    return CaseHeader.url(target.caller(), target.reference())
+        + (warnsOfUnlisted(data) && FamilyPermissions.canChange(target) ? "/family/add" : "");
+  }
+
+  FlashMessage message(FormData data) {
+    return warnsOfUnlisted(data) ? FlashMessage.WARNING_TO_ADD : FlashMessage.REFERRAL_ADDED;
   }
 }
