@@ -25,6 +25,7 @@ examples:
       - { then: { steps: { home-area-told: open }, due: { NA-C-04: 2026-09-11 } } }
       - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
       - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [NA-C-04] } } }
+      - { when: { do: home-area-told, answer: told, without: home-area }, then: { marked: { note: [NA-C-04] } } }
 
   adult-from-another-area:
     name: The home area of an adult who lives elsewhere is told
@@ -34,6 +35,14 @@ examples:
     rows:
       - { facts: { normally-resident: no }, when: { at: 2026-09-07, by: dudley-council, refer: safeguarding-adult-review }, then: { steps: { home-area-told: open } } }
       - { name: The question is not answered, when: { at: 2026-09-07, by: dudley-council, refer: safeguarding-adult-review }, then: { steps: { home-area-told: not asked } } }
+
+  no-local-actions:
+    name: Another area's review may need no local actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: business-manager, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [hospitals] }, { do: reply-sent }]
+    when: { do: local-actions, answer: none-needed }
+    then: { steps: { local-actions: met, progress-reported: not asked } }
 
   another-area-leads:
     name: When another area leads, we gather returns, reply by its date and agree our own actions
@@ -56,6 +65,14 @@ examples:
       - { when: { at: 2026-09-21, by: hospitals, do: local-returns, answer: nothing-held }, then: { marked: { late: [SP-G-01] } } }
       - { name: An outstanding return does not hold up the reply, when: { do: reply-sent }, then: { steps: { local-actions: open } } }
       - { when: { by: hospitals, do: reply-sent }, then: { refused: [SP-G-01] } }
+
+  place-not-given:
+    name: Leaving a child's case to another area gets a warning until we know where it happened
+    rules: [NA-C-11]
+    review: led-elsewhere
+    facts: { born: 2012-05-04, incident-on: 2026-09-03 }
+    when: { at: 2026-09-07, by: business-manager, refer: led-elsewhere }
+    then: { marked: { note: [NA-C-11] } }
 
   death-in-care-elsewhere:
     name: The death of a looked-after child is still notified when another area leads

@@ -849,6 +849,15 @@ examples:
       - { then: { steps: { home-area-told: open }, due: { NA-C-04: 2026-09-11 } } }
       - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
       - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [NA-C-04] } } }
+      - { when: { do: home-area-told, answer: told, without: home-area }, then: { marked: { note: [NA-C-04] } } }
+
+  no-local-actions:
+    name: Another area's review may need no local actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: partnership-manager, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [hospitals] }, { do: reply-sent }]
+    when: { do: local-actions, answer: none-needed }
+    then: { steps: { local-actions: met, progress-reported: not asked } }
 
   another-area-leads:
     name: When another area leads, we gather returns, reply by its date and agree our own actions

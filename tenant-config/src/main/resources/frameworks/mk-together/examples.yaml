@@ -95,6 +95,7 @@ examples:
       - { then: { steps: { home-area-told: open }, due: { NA-C-04: 2026-09-11 } } }
       - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
       - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [NA-C-04] } } }
+      - { when: { do: home-area-told, answer: told, without: home-area }, then: { marked: { note: [NA-C-04] } } }
 
   adult-from-another-area:
     name: The home area of an adult who lives elsewhere is told
@@ -104,6 +105,14 @@ examples:
     rows:
       - { facts: { normally-resident: no }, when: { at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, then: { steps: { home-area-told: open } } }
       - { name: The question is not answered, when: { at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, then: { steps: { home-area-told: not asked } } }
+
+  no-local-actions:
+    name: Another area's review may need no local actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: mk-together-team, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [mkuh] }, { do: reply-sent }]
+    when: { do: local-actions, answer: none-needed }
+    then: { steps: { local-actions: met, progress-reported: not asked } }
 
   another-area-leads:
     name: When another area leads, we gather returns, reply by its date and agree our own actions

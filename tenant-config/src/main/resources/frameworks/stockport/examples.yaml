@@ -818,6 +818,15 @@ examples:
       - { then: { steps: { home-area-told: open } } }
       - { when: { do: home-area-told, answer: told }, then: { steps: { home-area-told: met } } }
       - { when: { do: home-area-told, answer: not-needed, without: why-not-told }, then: { marked: { note: [SP-G-02] } } }
+      - { when: { do: home-area-told, answer: told, without: home-area }, then: { marked: { note: [SP-G-02] } } }
+
+  no-local-actions:
+    name: Another area's review may need no local actions
+    rules: [SP-G-01]
+    review: led-elsewhere
+    given: [{ at: 2026-09-07, by: head-of-safeguarding, refer: led-elsewhere, answers: { lead-area: Northshire, reply-due: 2026-09-18 } }, { involve: [housing] }, { do: reply-sent }]
+    when: { do: local-actions, answer: none-needed }
+    then: { steps: { local-actions: met, progress-reported: not asked } }
 
   another-area-leads:
     name: When another area leads, we gather returns, reply by its date and agree our own actions
