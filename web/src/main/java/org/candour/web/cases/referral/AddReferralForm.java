@@ -225,7 +225,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
     Map<String, Value> dates = new LinkedHashMap<>();
     member.born().ifPresent(date -> dates.put("date of birth", date));
     member.diedOn().ifPresent(date -> dates.put("date of death", date));
-    Optional.ofNullable(member.isSubject() ? facts : facts.statedBySubject().get(member.id()))
+    Optional.ofNullable(facts.statedBySubject().get(member.id()))
         .flatMap(own -> own.dateOf(Meaning.INCIDENT_DATE))
         .ifPresent(date -> dates.put("date of the incident", date));
     dates
