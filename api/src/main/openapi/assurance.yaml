@@ -805,6 +805,7 @@ components:
         do: { type: string, enum: [save-report] }
         findings: { type: string }
         conclusions: { type: string }
+        format: { type: string, enum: [plain, markdown], description: "Of `findings` and `conclusions`; `plain` if omitted. Markdown has paragraphs, headings, lists and tables only." }
         recommendations: { type: array, items: { $ref: "#/components/schemas/ScrutinyDraftRecommendation" } }
         revision: { type: integer, format: int64, description: "The revision that was edited. Omit it the first time." }
     SubmitScrutinyReport:
@@ -894,6 +895,8 @@ components:
       x-record: org.candour.api.assurance.audit.AuditReportResponse
     DraftedAuditSection:
       x-record: org.candour.api.assurance.audit.AuditReportResponse$Section
+      properties:
+        markdown: { description: "The same text with its structure. Send it back with `format: markdown`." }
     DraftedAuditTable:
       x-record: org.candour.api.assurance.audit.AuditReportResponse$Table
     AuditReportText:
@@ -901,6 +904,7 @@ components:
       additionalProperties: false
       properties:
         text: { type: string, description: Omit it to draft the section from the record again. }
+        format: { type: string, enum: [plain, markdown], description: "Of `text`; `plain` if omitted. Markdown has paragraphs, headings, lists and tables only." }
         revision: { type: integer, format: int64, description: The revision that the text is based on. Omit it for the first save. }
         matchReason: { type: string, description: Why words that may identify a person can be shared. }
     AuditReportSubmission:

@@ -439,7 +439,7 @@ components:
         save: { type: boolean, description: "Save the rows and remember the choices." }
         sheets: { type: array, items: { $ref: "#/components/schemas/ImportSheetChoice" } }
         values: { type: array, items: { $ref: "#/components/schemas/ImportValueChoice" } }
-        options: { type: array, items: { type: string }, description: "Ids from `options` in the preview, such as `hidden-rows`." }
+        options: { type: array, items: { type: string }, description: "Ids from `options` in the preview, such as `hidden-rows`. `no-leavers` confirms that nothing in the preview's `notes` marks a leaver among the rows taken. From 2026-12-31, saving needs it whenever it is offered." }
         matchReason: { type: string, maxLength: 20000, description: "Only for history: why words in open actions that may identify a person can be shared." }
     ImportSheetChoice:
       type: object
@@ -457,7 +457,7 @@ components:
       additionalProperties: false
       properties:
         column: { type: string }
-        text: { type: string, description: "Omit it for empty cells, or if the file has no such column." }
+        text: { type: string, description: "As in the preview's `values`, where it may start with its heading: `Left?: Yes`. Omit it if it is empty there." }
         value: { type: string, description: "Omit it to leave these rows out." }
         sheet: { type: integer, minimum: 1, description: "For a value that the preview lists with a `sheet`. Omit it to match the text in every sheet." }
     HistoryImport:

@@ -635,6 +635,7 @@ components:
       x-record: org.candour.api.reporting.periodreports.PeriodReportResponse$SectionResponse
       properties:
         gaps: { description: "What it cannot yet evidence." }
+        markdown: { description: "The same text with its structure. Send it back with `format: markdown`." }
     PeriodReportTable:
       x-record: org.candour.api.reporting.periodreports.PeriodReportResponse$TableResponse
       properties:
@@ -661,6 +662,7 @@ components:
       additionalProperties: false
       properties:
         do: { type: string, enum: [write-section] }
+        format: { type: string, enum: [plain, markdown], description: "Of `text`; `plain` if omitted. Markdown has paragraphs, headings, lists and tables only." }
         section: { type: string, maxLength: 200 }
         text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
         revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read, if any. If a colleague has saved the section since, the response is 412." }

@@ -596,12 +596,23 @@ components:
       additionalProperties: false
       properties:
         do: { type: string, enum: [save-section] }
+        format: { type: string, enum: [plain, markdown], description: "Of `text`; `plain` if omitted. Markdown has paragraphs, headings, lists and tables only." }
         section: { type: string, maxLength: 200 }
-        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it or, with `answers`, to keep it." }
+        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it or, with `answers` or `recommendations`, to keep it." }
         answers:
           type: object
           description: Answers to the section's `questions`, by id. Those left out are kept, and an empty one is cleared.
           additionalProperties: { type: string, maxLength: 20000 }
+        recommendations:
+          type: array
+          maxItems: 20
+          description: Replaces the whole list, in the section that `listsRecommendations`. Omit to keep it.
+          items:
+            type: object
+            required: [text]
+            additionalProperties: false
+            properties:
+              text: { type: string, maxLength: 20000 }
         revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
     RedraftReportSection:
       type: object
@@ -664,7 +675,7 @@ components:
         awaiting: { description: "The id of the chair who has to sign it off." }
         standIns: { description: "Those to whom `redirect-report` can send it. Empty unless the caller can edit it." }
         sources: { description: "The passages that can be quoted. Empty unless the caller can edit it." }
-        recommendations: { description: "The recommendations in its text that are not yet actions." }
+        recommendations: { description: "The recommendations that are not yet actions. Until the report lists some, those that its text suggests." }
         coveredQuestions: { description: "Once it is signed off, the questions of the sending step that it answers with yes." }
         uncheckedSections: { description: "The sections that need `check-text` before sign-off. API versions before 2026-12-31 are flagged instead of refused." }
         recordVersion: { description: "Identifies the state of the case record, for `check-text`." }
@@ -681,7 +692,10 @@ components:
       x-record: org.candour.api.reviews.reports.ReportResponse$SectionResponse
       properties:
         text: { description: "The saved text, or else the draft from the record." }
+        markdown: { description: "The same text with its structure. Send it back with `format: markdown`." }
         revision: { description: "Absent until the section is first saved." }
+        listsRecommendations: { description: "Whether the report's recommendations are saved with this section." }
+        suggestedRecommendations: { description: "Parts of its text for a person to confirm. Empty once the report lists recommendations." }
     ReviewReportQuestion:
       x-record: org.candour.api.reviews.reports.ReportResponse$QuestionResponse
       description: A question that the policy leaves to the report. Its answer is printed after the section's text.

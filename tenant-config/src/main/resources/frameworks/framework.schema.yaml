@@ -675,7 +675,7 @@ $defs:
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
           account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
-          reasons for the decision, family and household, relationship to the subject, whether a relative is living,
+          reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
           reference number of someone in the case, name of a school or care setting, name of another area, something else]
@@ -790,7 +790,7 @@ $defs:
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
           account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
-          reasons for the decision, family and household, relationship to the subject, whether a relative is living,
+          reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
           reference number of someone in the case, name of a school or care setting, name of another area, something else]

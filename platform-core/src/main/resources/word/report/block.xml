@@ -21,6 +21,12 @@
 #elseif($kind == 'Answer')
 #paragraph($minor true $block.id() $passage.question())
 #if($passage.text() != '')#paragraph('Normal' false '' $passage.text())#end
+#elseif($kind == 'Subheading')
+#paragraph($minor true $block.id() $passage.text())
+#elseif($kind == 'Items')
+#foreach($item in $lists.add($passage))
+<w:p><w:pPr>#if($foreach.first)#flow('ListParagraph' false $block.id())#else#flow('ListParagraph' false '')#end<w:numPr><w:ilvl w:val="$item.depth()"/><w:numId w:val="$item.numbering()"/></w:numPr></w:pPr>#run($item.text() false)</w:p>
+#end
 #elseif($kind == 'Points')
 #foreach($point in $passage.texts())#if($foreach.first)#paragraph('ListBullet' false $block.id() $point)#else#paragraph('ListBullet' false '' $point)#end#end
 #elseif($kind == 'Picture')
@@ -58,7 +64,7 @@
 #end
 </w:tbl>#gap()
 #elseif($kind == 'Table')
-#set($widths = $report.widths($passage))
+#set($widths = $report.widths($passage, $block))
 #set($numeric = $passage.numericColumns())
 #set($cellStyle = $report.cellStyle($passage))
 #set($short = $block.isShort())
@@ -66,7 +72,7 @@
 #set($row = $foreach.index)
 #set($together = $short && $foreach.hasNext)
 #@tablePart($block.rowId($row) $foreach.first)#grid($widths 0 0 $passage.name())
-<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($head in $passage.heads())#cell($foreach.index $head true true)#end</w:tr>
+#if($passage.hasHeads())<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($head in $passage.heads())#cell($foreach.index $head true true)#end</w:tr>#end
 #end
 <w:tr>#if($report.fitsOnPage($cells))<w:trPr><w:cantSplit/></w:trPr>#end#foreach($head in $passage.heads())#cell($foreach.index $passage.cell($row, $foreach.index) $passage.isTotal($row) $together)#end</w:tr>
 #end

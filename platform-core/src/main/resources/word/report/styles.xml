@@ -31,6 +31,7 @@
 #@paragraphStyle('Note' 'Small Print')#type(false '484949' 19)#end
 #@paragraphStyle('KeyFigure' 'Key Figure')<w:pPr>#space(0 60 520)</w:pPr>#type(true '0F385C' 46)#end
 #@paragraphStyle('ListBullet' 'List Bullet')<w:pPr><w:numPr><w:numId w:val="1"/></w:numPr><w:contextualSpacing/></w:pPr>#end
+#@paragraphStyle('ListParagraph' 'List Paragraph')<w:pPr><w:contextualSpacing/></w:pPr>#end
 #@paragraphStyle('TableText' 'Table Text')<w:pPr>#space(40 100 300)</w:pPr>#end
 #@paragraphStyle('TableSmall' 'Table Small')<w:pPr>#space(50 90 240)</w:pPr>#type(false '0B0C0C' 17)#end
 #@paragraphStyle('Bar' 'Bar')<w:pPr>#space(40 50 300)</w:pPr>#end

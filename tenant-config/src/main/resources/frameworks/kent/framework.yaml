@@ -625,7 +625,7 @@ reviews:
             level: refuse
           more-learning: { name: What potential is there for additional learning?, hint: Enter “none” if there is none., takes: text, rule: KE-G-04, replaced by: the report }
           action-taken: { name: What action has already been taken?, takes: text, rule: KE-G-03, replaced by: the report }
-          recommendations: { name: What further action is recommended?, takes: text, rule: KE-G-03, replaced by: the report }
+          recommendations: { name: What further action is recommended?, takes: text, means: recommendations of the review, rule: KE-G-03, replaced by: the report }
           minuted:
             name: Was the meeting minuted?
             replaced by: the record

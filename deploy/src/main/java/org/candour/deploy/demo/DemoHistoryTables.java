@@ -169,7 +169,7 @@ final class DemoHistoryTables {
                 .findFirst()
                 .orElseThrow(),
             due.toString(),
-            done.isPresent() ? "Done" : "In progress",
+            done.isPresent() ? "Completed" : "In progress",
             text(done),
             checked.isPresent() ? effect : "",
             text(checked),

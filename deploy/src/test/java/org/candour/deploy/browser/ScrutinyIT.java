@@ -120,7 +120,9 @@ class ScrutinyIT extends BrowserTest {
     user.press("5. Conclusions");
     user.answer("text", "Decisions were sound.");
     user.press("6. Recommendations");
-    page.locator("textarea[name=text]").fill("Record reasons.\n\nAsk housing.");
+    page.locator("textarea[name=recommendations]").fill("Record reasons.\n\nAsk housing.");
+    user.press("Save recommendations");
+    user.assertShows("Check these recommendations");
     user.press("Submit the report");
     user.assertShows("Complete the others before you submit");
     screenshot(page, "scrutiny-editor");

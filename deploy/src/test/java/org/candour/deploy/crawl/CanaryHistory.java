@@ -64,7 +64,7 @@ record CanaryHistory(CanaryCase subject) {
   private void track(String history, String reference, String agency) {
     // Canary texts share most of their words, so the first row stays or it would count as reworded.
     String plan =
-        "Review,Recommendation,Action,Notes,Status\n%1$s,%2$s,%3$s,,Ongoing\n%1$s,%2$s,%4$s,%3$s,Ongoing"
+        "Review,Recommendation,Action,Notes,Status\n%1$s,%2$s,%3$s,,In progress\n%1$s,%2$s,%4$s,%3$s,In progress"
             .formatted(
                 reference,
                 subject.text(Canary.PAST_RECOMMENDATION),

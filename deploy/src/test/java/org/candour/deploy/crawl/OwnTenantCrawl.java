@@ -309,7 +309,7 @@ final class OwnTenantCrawl {
           .filter(form -> form.action().endsWith("/people/import"))
           .findFirst();
     }
-    if (route.equals("/invitations")) {
+    if (route.equals("/invitations") || route.equals("/report-text")) {
       return redirected("^.*/notes$", route);
     }
     if (route.endsWith("/proposals/{place}")) {

@@ -76,7 +76,7 @@ class ImportedActionsTest {
     String review = pastReview("OLD 1");
     long before = overdue();
     String rows =
-        "OLD 1,Listen.,Brief the porters.,mkcc,1/3/2026,Ongoing\n,,Print a leaflet.,mkcc,1/3/2026,Done";
+        "OLD 1,Listen.,Brief the porters.,mkcc,1/3/2026,In progress\n,,Print a leaflet.,mkcc,1/3/2026,Completed";
     done(plan(rows, TRACK, ""));
 
     ActionView action = actions("Brief the porters.").get(0);
@@ -105,7 +105,7 @@ class ImportedActionsTest {
   @Test
   void stays_overdue_in_an_earlier_year_when_it_goes_into_a_log() throws Exception {
     LocalDate yearEnd = LocalDate.of(2021, 3, 31);
-    done(plan(",,Renew the posters.,mkcc,1/3/2021,Open", TRACK, ""));
+    done(plan(",,Renew the posters.,mkcc,1/3/2021,Not started", TRACK, ""));
 
     assertThat(summaries().asAt(yearEnd).includingConflicts())
         .flatExtracting(ReviewSummary::actions)
@@ -122,7 +122,7 @@ class ImportedActionsTest {
             .queries()
             .read(owner, request -> request.caller().agencies().iterator().next())
             .orElseThrow();
-    done(plan(",,Flag missed appointments.," + agency + ",1/3/2026,Open", TRACK, ""));
+    done(plan(",,Flag missed appointments.," + agency + ",1/3/2026,Not started", TRACK, ""));
 
     assertThat(casework.home().view(owner).orElseThrow().tasks().toString())
         .contains("Flag missed appointments.");
@@ -146,8 +146,8 @@ class ImportedActionsTest {
     TableFile file =
         csv(
             "Review,Action,Owner,Agency,Due date,Status\n"
-                + "OLD 20,Oil the hinges.,%s,%s,1/3/2027,Open\n".formatted(name, agency)
-                + "OLD 20,Sweep the yard.,%s,mkcc,1/3/2027,Open".formatted(name));
+                + "OLD 20,Oil the hinges.,%s,%s,1/3/2027,Not started\n".formatted(name, agency)
+                + "OLD 20,Sweep the yard.,%s,mkcc,1/3/2027,Not started".formatted(name));
     var importer = casework.history().importer(UNIT, HistoryContents.ACTIONS).orElseThrow();
 
     assertThat(importer.preview(file, TRACK).toString())
@@ -163,7 +163,7 @@ class ImportedActionsTest {
   @Test
   void stays_history_until_it_is_chosen_and_has_an_owner_and_a_date() throws Exception {
     String review = pastReview("OLD 2");
-    done(plan("OLD 2,,Revise the rota.,All agencies,TBC,Open", ImportChoices.NONE, ""));
+    done(plan("OLD 2,,Revise the rota.,All agencies,TBC,Not started", ImportChoices.NONE, ""));
     String item = stored(review).openActions().get(0).id();
     TrackImportedActions whole =
         new TrackImportedActions(
@@ -192,9 +192,9 @@ class ImportedActionsTest {
     int reviews = summaries().reviews().size();
     long before = overdue();
     String rows =
-        ",,Ask about Tobiah Quillfeather.,mkcc,1/3/2026,Open\n"
+        ",,Ask about Tobiah Quillfeather.,mkcc,1/3/2026,Not started\n"
             + reference
-            + ",Listen.,Visit Tobiah.,mkcc,1/3/2026,Open";
+            + ",Listen.,Visit Tobiah.,mkcc,1/3/2026,Not started";
 
     assertThat(plan(rows, TRACK, ""))
         .isInstanceOf(Outcome.Refused.class)
@@ -234,7 +234,7 @@ class ImportedActionsTest {
     PreviousRelease old = PreviousRelease.beforeVersion1(demo.installation.store());
     String review = pastReview("OLD 9");
     String reference = refer("Corwin Hatherley").reference();
-    String row = "OLD 9,,Paint the fence.,mkcc,1/3/2027,Open";
+    String row = "OLD 9,,Paint the fence.,mkcc,1/3/2027,Not started";
 
     old.assertBlocks(() -> plan(row, TRACK, ""));
     old.assertBlocks(() -> continueAs(review, reference));
@@ -250,7 +250,10 @@ class ImportedActionsTest {
     String reference = refer("Perrin Oxbury").reference();
     done(continueAs(review, reference));
     done(
-        plan("OLD 4,,Mend the gate.,mkcc,1/3/2027,Open\n,,Write to Perrin.,mkcc,,Done", TRACK, ""));
+        plan(
+            "OLD 4,,Mend the gate.,mkcc,1/3/2027,Not started\n,,Write to Perrin.,mkcc,,Completed",
+            TRACK,
+            ""));
 
     erase(reference, Set.of(ActionPlanEvent.ActionAgreed.TEXT, "subject-name")::contains);
     assertThat(stored(review).items())

@@ -14,13 +14,15 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.sections.ReportText;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.config.BundledFrameworks;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PlainPassages;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.pathway.Step;
@@ -65,9 +67,9 @@ class KentReportTest {
   private static Stream<String> headings(ReportSection section) {
     return Stream.concat(
         Stream.of(section.template().name() + "?"),
-        ReportText.paragraphs(section.text()).stream()
-            .map(ReportText.Paragraph::subheading)
-            .filter(heading -> !heading.isEmpty()));
+        section.content().passages().stream()
+            .filter(Passage.Subheading.class::isInstance)
+            .flatMap(PlainPassages::texts));
   }
 
   @Test
@@ -189,5 +191,42 @@ class KentReportTest {
         .flatMap(section -> section.questions().stream())
         .map(ReportQuestion::label)
         .toList();
+  }
+
+  @Test
+  void asks_for_its_recommendations_and_prints_them_once() {
+    ReportSection before = report.section("learning").orElseThrow();
+    String reference = report.caseView().reference();
+    DemoScriptRunner.requireSuccess(
+        fixture
+            .casework
+            .reports()
+            .execute(
+                UNIT,
+                reference,
+                new ReportCommand.SaveReportSection(
+                    REVIEW,
+                    before.id(),
+                    Optional.of(before.text()),
+                    before.revision(),
+                    Map.of(),
+                    false,
+                    Optional.of(report.suggestedRecommendations(before))),
+                CommandOptions.now()));
+
+    ReportSection after =
+        fixture
+            .casework
+            .reports()
+            .view(UNIT, reference, REVIEW)
+            .orElseThrow()
+            .section(before.id())
+            .orElseThrow();
+    assertThat(after.printed().toString()).containsOnlyOnce("Review who decides on a move.");
+    assertThat(after.questions())
+        .filteredOn(question -> !question.needsBox())
+        .extracting(ReportQuestion::id)
+        .containsExactly("recommendations");
+    assertThat(after.isMissing()).isFalse();
   }
 }

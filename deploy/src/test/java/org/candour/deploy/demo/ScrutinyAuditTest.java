@@ -574,7 +574,10 @@ class ScrutinyAuditTest {
     assertThat(audits.view(DIANE, audit).orElseThrow().status())
         .contains("no longer holds the role");
     assertThat(begin(successor, "decision-audit")).isEqualTo(audit);
-    assertThat(work(successor, audit, new TakeScrutinySample(RECENT, 5, "1", false)).conclusions())
+    assertThat(
+            work(successor, audit, new TakeScrutinySample(RECENT, 5, "1", false))
+                .conclusions()
+                .source())
         .isEmpty();
     assertThat(history(successor, audit)).noneMatch(entry -> entry.contains("Unfinished"));
   }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.candour.application.meetings.packs.PackCover;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PlainPassages;
 
 /** Writes a document as plain text, for a person to review. */
 final class PaperText {
@@ -66,7 +67,7 @@ final class PaperText {
           Stream.concat(Stream.of(table.heads()), table.rows().stream())
               .map(row -> String.join(" | ", row)));
     }
-    return passage.toString();
+    return lines(PlainPassages.texts(passage));
   }
 
   private static String lines(Stream<String> lines) {

@@ -17,6 +17,10 @@ import org.candour.domain.framework.Framework;
  * approved policy that has yet to take effect.
  */
 public record PeopleListChoices(Framework current, Optional<Framework> scheduled) {
+
+  public static final String PEOPLE_SHEET = "People";
+  public static final String CHOICES_SHEET = "Choices";
+
   public static PeopleListChoices of(PeopleView view) {
     return new PeopleListChoices(view.framework(), view.scheduled());
   }

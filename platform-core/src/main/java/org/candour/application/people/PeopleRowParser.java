@@ -45,7 +45,7 @@ final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>
     this.target = target;
     this.cells = new RoleCells(target.choices());
     this.plan = target.existing();
-    this.status = new RowStatus(PeopleTarget.STATUS, PeopleTarget.LAST_DAY, "Left", plan.today());
+    this.status = new RowStatus(PeopleTarget.STATUS, PeopleTarget.LAST_DAY, plan.today());
   }
 
   @Override
@@ -55,7 +55,8 @@ final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>
 
   @Override
   public Optional<List<InvitePerson>> parse(ImportRow row) {
-    List<InvitePerson> listed = status.leavesOut(row) ? List.of() : read(row);
+    Optional<LocalDate> until = status.check(row);
+    List<InvitePerson> listed = row.isRejected() ? List.of() : read(row, until);
     if (row.isRejected()) {
       return Optional.empty();
     }
@@ -66,19 +67,19 @@ final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>
     return row.isRejected() ? Optional.empty() : validate(row, roles);
   }
 
-  private List<InvitePerson> read(ImportRow row) {
+  private List<InvitePerson> read(ImportRow row, Optional<LocalDate> until) {
     String name = ContactCells.fullName(row, PeopleTarget.NAME);
     if (name.isEmpty()) {
       row.reject(PeopleTarget.NAME, "Enter their name.");
     }
-    String address =
-        ContactCells.email(row, PeopleTarget.EMAIL.id())
-            .or(() -> row.reject("Enter their work email address."))
-            .orElse("");
+    String address = ContactCells.email(row, PeopleTarget.EMAIL.id()).orElse("");
+    if (row.line(PeopleTarget.EMAIL.id()).isEmpty()) {
+      row.reject("Enter their work email address.");
+    }
     Optional<String> telephone = ContactCells.telephone(row, PeopleTarget.TELEPHONE);
     LocalDate start =
         status.day(row, PeopleTarget.FIRST_DAY).filter(plan.today()::isBefore).orElse(plan.today());
-    Optional<LocalDate> until = status.day(row, PeopleTarget.LAST_DAY);
+
     Optional<String> namedAgency = cells.agency(row);
     List<AppointableRole> roles = cells.roles(row, namedAgency);
     if (row.isRejected()) {

@@ -210,6 +210,6 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns whether an import left a row out only because its person already has its roles. */
   public static boolean isUnchanged(ImportPreview.RowMessage row) {
-    return row.message().endsWith(PeopleRowParser.UNCHANGED);
+    return row.message().contains(PeopleRowParser.UNCHANGED);
   }
 }

@@ -40,7 +40,8 @@ record PeopleTarget(PeopleListChoices choices, PlannedAppointments existing, boo
       ImportColumn.optional(
           "last-day", "Last day", "end date", "leaving date", "date left", "until");
   static final ImportColumn STATUS =
-      ImportColumn.optional("status", "Current or left", "active", "current");
+      ImportColumn.optional("status", "Current or left", "active", "current", "left")
+          .withValues(new ImportOption("current", "Current"), new ImportOption("left", "Left"));
 
   static Optional<PeopleTarget> of(RequestContext request, boolean handOver) {
     return Optional.of(new PeopleViewBuilder(request).on(Optional.empty()))
@@ -119,6 +120,16 @@ record PeopleTarget(PeopleListChoices choices, PlannedAppointments existing, boo
   }
 
   @Override
+  public boolean grantsAccess(List<InvitePerson> roles) {
+    return true;
+  }
+
+  @Override
+  public Set<String> templateSheets() {
+    return Set.of(PeopleListChoices.PEOPLE_SHEET, PeopleListChoices.CHOICES_SHEET);
+  }
+
+  @Override
   public List<String> headings() {
     return List.of("Name", "Work email address", "Agency or organisation", "New roles");
   }
@@ -141,5 +152,10 @@ record PeopleTarget(PeopleListChoices choices, PlannedAppointments existing, boo
 
   String roleName(InvitePerson role) {
     return FrameworkNames.holding(choices.on(role.from()), role.holding());
+  }
+
+  @Override
+  public boolean mayGrantAccess(Set<String> options) {
+    return true;
   }
 }

@@ -39,11 +39,15 @@ public final class Conversions implements AutoCloseable {
    * Converts a file, with its tracked changes accepted and without its comments.
    *
    * @param text what the file shows
-   * @return empty if there is no converter for it, or the conversion failed or lost text
+   * @return empty if there is no converter for it, it has text that cannot be seen, or the
+   *     conversion failed or lost text
    */
   public Optional<byte[]> toPdf(FileContent file, DocumentFormat format, DocumentText text) {
     if (converter.isEmpty() || timeouts >= MAX_TIMEOUTS || filter(format).isEmpty()) {
       return Optional.empty();
+    }
+    if (text.has(Feature.BLACKED_OUT) || text.has(Feature.UNSEEN_TEXT)) {
+      return Optional.empty(); // LibreOffice chooses its own colours, and may reveal the text
     }
     try {
       return convert(converter.get(), file.bytes(), format, text);
@@ -69,9 +73,6 @@ public final class Conversions implements AutoCloseable {
     long end = System.nanoTime() + office.timeLimit().toNanos();
     switch (format) {
       case XLSX, XLS, ODS -> {
-        if (text.has(Feature.BLACKED_OUT)) {
-          return Optional.empty(); // LibreOffice would turn the text of a black cell white
-        }
         byte[] pdf = run(workspace, file, format, "pdf", end);
         boolean complete =
             workers.run(
@@ -82,7 +83,7 @@ public final class Conversions implements AutoCloseable {
         return complete ? Optional.of(pdf) : Optional.empty();
       }
       case DOC, RTF, ODT, DOCX -> {
-        if (text.has(Feature.TRACKED_CHANGES) || text.has(Feature.BLACKED_OUT)) {
+        if (text.has(Feature.TRACKED_CHANGES)) {
           byte[] docx =
               format == DocumentFormat.DOCX ? file : run(workspace, file, format, "docx", end);
           byte[] accepted =

@@ -16,16 +16,12 @@ import javax.xml.stream.XMLEventReader;
 import javax.xml.stream.XMLEventWriter;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.events.Attribute;
 import javax.xml.stream.events.XMLEvent;
 import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.apache.poi.util.XMLHelper;
 import org.candour.document.office.ZipContainer;
 
-/**
- * Rewrites a Word document so that LibreOffice prints what Word shows by default. LibreOffice would
- * print deleted text struck through, and would turn text under a black highlight white.
- */
+/** Accepts the tracked changes of a Word document, which LibreOffice would print as changes. */
 final class FinalDocx {
   private static final Set<String> REMOVED =
       Set.of(
@@ -45,8 +41,6 @@ final class FinalDocx {
   private static final Set<String> UNWRAPPED = Set.of("ins", "moveTo");
 
   private final XMLEventFactory events = XMLHelper.newXMLEventFactory();
-  private boolean blackHighlight;
-  private boolean whiteText;
 
   private FinalDocx() {}
 
@@ -92,7 +86,7 @@ final class FinalDocx {
       } else if (event.isStartDocument()) {
         writer.add(events.createStartDocument("UTF-8"));
       } else if (!UNWRAPPED.contains(element)) {
-        keepBlackedOut(element, event, writer);
+
         writer.add(event);
       }
     }
@@ -107,29 +101,5 @@ final class FinalDocx {
     QName name =
         event.isStartElement() ? event.asStartElement().getName() : event.asEndElement().getName();
     return name.getNamespaceURI().contains("wordprocessingml") ? name.getLocalPart() : "";
-  }
-
-  private void keepBlackedOut(String element, XMLEvent event, XMLEventWriter writer)
-      throws XMLStreamException {
-    if (event.isStartElement()) {
-      blackHighlight |= element.equals("highlight") && value(event).equals("black");
-      whiteText |= element.equals("color") && value(event).equalsIgnoreCase("FFFFFF");
-    } else if (element.equals("rPr")) {
-      if (blackHighlight && !whiteText) {
-        QName name = event.asEndElement().getName();
-        writer.add(events.createStartElement(name.getPrefix(), name.getNamespaceURI(), "color"));
-        writer.add(
-            events.createAttribute(name.getPrefix(), name.getNamespaceURI(), "val", "000000"));
-        writer.add(events.createEndElement(name.getPrefix(), name.getNamespaceURI(), "color"));
-      }
-      blackHighlight = false;
-      whiteText = false;
-    }
-  }
-
-  private static String value(XMLEvent start) {
-    String namespace = start.asStartElement().getName().getNamespaceURI();
-    Attribute value = start.asStartElement().getAttributeByName(new QName(namespace, "val"));
-    return value == null ? "" : value.getValue();
   }
 }

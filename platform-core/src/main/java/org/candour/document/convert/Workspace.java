@@ -22,7 +22,7 @@ import org.candour.document.text.TextExtractor;
  */
 final class Workspace implements AutoCloseable {
   private static final String PREFIX = "candour-convert-";
-  private static final String SETTINGS = "/document/libreoffice-settings.xcu";
+  static final String SETTINGS = "/document/libreoffice-settings.xcu";
 
   private final Path program;
   private final Path folder;
@@ -130,8 +130,7 @@ final class Workspace implements AutoCloseable {
     }
   }
 
-  private static void run(ProcessBuilder command, Duration timeLimit)
-      throws IOException, TimeoutException {
+  static void run(ProcessBuilder command, Duration timeLimit) throws IOException, TimeoutException {
     Process process = command.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
     try {
       process.getOutputStream().close();

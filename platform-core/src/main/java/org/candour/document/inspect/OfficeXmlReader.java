@@ -13,6 +13,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.candour.document.office.ExcelText;
 
 /**
  * Reads one XML part of an Office or OpenDocument file. Runs are joined, because editors split a
@@ -30,6 +31,7 @@ final class OfficeXmlReader {
           "header", TextLocation.HEADER,
           "footer", TextLocation.FOOTER);
 
+  private static final Pattern PAGE_HEADER = Pattern.compile("(odd|even|first)(Header|Footer)");
   private static final Set<String> DELETED = Set.of("del", "moveFrom");
   private static final Set<String> INSERTED = Set.of("ins", "moveTo");
   private static final Set<String> FIELD_CODES = Set.of("instrText", "delInstrText");
@@ -135,6 +137,7 @@ final class OfficeXmlReader {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    factory.setProperty(XMLInputFactory.IS_COALESCING, true);
     XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(content));
     open.push(new Element("", part, false, false, false));
     try {
@@ -142,7 +145,8 @@ final class OfficeXmlReader {
         switch (xml.next()) {
           case XMLStreamConstants.START_ELEMENT -> start(xml);
           case XMLStreamConstants.END_ELEMENT -> end();
-          case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> characters(xml.getText());
+          case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA ->
+              characters(ExcelText.unescape(xml.getText()));
           case XMLStreamConstants.COMMENT -> otherValues.add(xml.getText());
           case XMLStreamConstants.PROCESSING_INSTRUCTION -> otherValues.add(xml.getPIData());
           default -> {}
@@ -191,12 +195,13 @@ final class OfficeXmlReader {
     for (int index = 0; index < xml.getAttributeCount(); index++) {
       String name = xml.getAttributeLocalName(index);
       TextLocation location = ATTRIBUTES.getOrDefault(element + " " + name, ATTRIBUTES.get(name));
-      String value = xml.getAttributeValue(index);
+      String value = ExcelText.unescape(xml.getAttributeValue(index));
       if (location != null) {
         text.add(location, location == TextLocation.LINK ? decodeUrl(value) : value);
       } else if (!FORMATTING.matcher(element + " " + name).matches()
           && !value.startsWith("http://schemas.")) {
-        otherValues.add(value);
+        // a number format may put a backslash before each letter
+        otherValues.add(name.equals("formatCode") ? value.replace("\\", "") : value);
       }
     }
   }
@@ -220,6 +225,11 @@ final class OfficeXmlReader {
     }
     if (FIELD_CODES.contains(element.name())) {
       fieldCodes.append(piece);
+    } else if (PAGE_HEADER.matcher(element.name()).matches()) {
+      text.add(
+          element.name().endsWith("Header") ? TextLocation.HEADER : TextLocation.FOOTER,
+          ExcelText.header(piece));
+      otherValues.add(piece); // in "Tom&Anna", a letter of the name is taken for a code
     } else if (isIndentation(element, piece)) {
       return;
     } else if (element.deleted()) {

@@ -3,6 +3,7 @@ package org.candour.document.pdf;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +14,9 @@ import org.candour.document.text.DocumentFormat;
 import org.candour.document.text.DocumentText;
 import org.candour.document.text.DocumentText.Enclosure;
 import org.candour.document.text.DocumentText.Feature;
+import org.candour.document.text.Remarks;
 import org.candour.document.text.TextExtractor;
+import org.candour.document.visible.VisibleText;
 import org.candour.document.worker.FileContent;
 import org.candour.document.worker.UnreadableFileException;
 import org.candour.document.worker.WorkerPool;
@@ -41,6 +44,17 @@ final class Attachments implements AutoCloseable {
           "None of this file’s text is printed, because a shape or picture in front of it may hide"
               + " part of it. To include the file, save it as a PDF and attach that.");
 
+  /** What a reader leaves out of the text, but a converted page shows as the file does. */
+  private static final Set<String> SHOWN_WHEN_CONVERTED =
+      Set.of(
+          Remarks.EQUATION,
+          Remarks.FOOTNOTE,
+          Remarks.NUMBER,
+          Remarks.TEXT_BOX,
+          Remarks.UNKNOWN_FORMAT,
+          VisibleText.STRUCK,
+          VisibleText.SYMBOL);
+
   private final Conversions conversions;
   private final OtherScripts scripts;
   private long bytesTaken;
@@ -55,6 +69,7 @@ final class Attachments implements AutoCloseable {
       List<ImportedPage> pages,
       List<Passage> passages,
       Set<Remark> remarks,
+      List<String> notes,
       List<Enclosure> enclosures) {}
 
   Attachments(Optional<OfficeConverter> converter, OtherScripts scripts) {
@@ -89,7 +104,7 @@ final class Attachments implements AutoCloseable {
       DocumentFormat format =
           WORKERS.run(this, file, TIME_LIMIT, content -> DocumentFormat.of(content, type));
       return switch (format) {
-        case PDF, PICTURE -> pages(file, format, EnumSet.noneOf(Remark.class));
+        case PDF, PICTURE -> pages(file, format, EnumSet.noneOf(Remark.class), List.of());
         default -> document(file, type, convert ? Optional.of(format) : Optional.empty());
       };
     } catch (UnreadableFileException e) {
@@ -97,14 +112,15 @@ final class Attachments implements AutoCloseable {
     }
   }
 
-  private Prepared pages(FileContent file, DocumentFormat format, Set<Remark> remarks)
+  private Prepared pages(
+      FileContent file, DocumentFormat format, Set<Remark> remarks, List<String> notes)
       throws IOException, UnreadableFileException, UnprintableFileException {
     int maximum = maxPages();
     ImportedPages imported =
         WORKERS.run(
             this, file, TIME_LIMIT, content -> ImportedPages.read(content, format, maximum));
     remarks.addAll(imported.remarks());
-    return new Prepared(imported.open(), List.of(), remarks, List.of());
+    return new Prepared(imported.open(), List.of(), remarks, notes, List.of());
   }
 
   /** The text is read first even for conversion, so that an oversized file is refused quickly. */
@@ -124,25 +140,41 @@ final class Attachments implements AutoCloseable {
         !passages.stream().flatMap(PlainPassages::texts).allMatch(scripts::canPrint),
         Remark.LETTERS,
         remarks);
+    Set<String> notes = new LinkedHashSet<>();
+    text.blocks().forEach(block -> notes.addAll(block.remarks()));
+    addIf(notes.remove(Remarks.EMBEDDED), Remark.EMBEDDED_FILES, remarks);
+    boolean pictures = notes.remove(Remarks.PICTURE) || text.has(Feature.PICTURES);
+    boolean covered = notes.remove(Remarks.COVERED) || text.has(Feature.COVERED_TEXT);
     Optional<byte[]> converted = convertFrom.flatMap(from -> conversions.toPdf(file, from, text));
     if (converted.isPresent()) {
       try {
-        return pages(FileContent.of(converted.get()), DocumentFormat.PDF, remarks);
+        return pages(
+            FileContent.of(converted.get()),
+            DocumentFormat.PDF,
+            remarks,
+            notes.stream().filter(note -> !SHOWN_WHEN_CONVERTED.contains(note)).toList());
       } catch (UnreadableFileException e) {
         remarks.add(Remark.SIMPLIFIED); // the converter wrote a damaged PDF
       }
     }
     if (text.has(Feature.SHAPE_IN_FRONT)) {
       return new Prepared(
-          List.of(), List.of(SHAPE_IN_FRONT), EnumSet.of(Remark.COVERED_TEXT), List.of());
+          List.of(),
+          List.of(SHAPE_IN_FRONT),
+          EnumSet.of(Remark.COVERED_TEXT),
+          List.of(),
+          List.of());
     }
-    addIf(text.has(Feature.COVERED_TEXT), Remark.COVERED_TEXT, remarks);
+    addIf(covered, Remark.COVERED_TEXT, remarks);
     addIf(!type.startsWith("text/plain"), Remark.SIMPLIFIED, remarks);
-    addIf(text.has(Feature.PICTURES), Remark.PICTURES, remarks);
+    addIf(pictures, Remark.PICTURES, remarks);
     return new Prepared(
         List.of(),
-        passages.isEmpty() ? List.of(new Passage.Words("The file has no text.")) : passages,
+        passages.isEmpty()
+            ? List.of(new Passage.Words("The file has no text that can be printed."))
+            : passages,
         remarks,
+        List.copyOf(notes),
         text.enclosures());
   }
 

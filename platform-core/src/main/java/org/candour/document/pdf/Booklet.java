@@ -86,20 +86,27 @@ public record Booklet(
    * @param marks the page of each separately numbered location in it
    * @param unfit why its file could not be included; empty if it was
    * @param remarks how the pages of its file differ from the file
+   * @param notes what else its reader said of the file, in sentences that do not quote it
    */
   public record Place(
       int first,
       int pages,
       List<Integer> marks,
       Optional<UnprintableReason> unfit,
-      Set<Remark> remarks) {
+      Set<Remark> remarks,
+      List<String> notes) {
     public Place {
       marks = List.copyOf(marks);
       remarks = Set.copyOf(remarks);
+      notes = List.copyOf(notes);
     }
 
     public Place(int first, int pages, List<Integer> marks, Optional<UnprintableReason> unfit) {
-      this(first, pages, marks, unfit, Set.of());
+      this(first, pages, marks, unfit, Set.of(), List.of());
+    }
+
+    public String remarksAndNotes() {
+      return Remark.displayText(remarks, notes);
     }
   }
 

@@ -5,7 +5,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.document.ControlCharacters;
 import org.candour.document.pdf.Booklet.Body;
@@ -45,6 +44,12 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       p { margin: 0 0 2mm 0; white-space: pre-wrap; word-wrap: break-word }
       ul { margin: 0 0 2mm 0; padding: 0 0 0 5mm }
       li { white-space: pre-wrap; word-wrap: break-word }
+      .items { margin-bottom: 7pt }
+      .items ul, .items ol { margin: 0; padding: 0 0 0 21pt }
+      .items ol { list-style-type: none }
+      .items ul { list-style-type: disc }
+      .items span { display: inline-block; min-width: 21pt; margin-left: -21pt; white-space: pre }
+      .entries + p, .entries + .entries { margin-top: 3mm }
       a { color: black; text-decoration: none }
       .sheet, .contents { page-break-before: always }
       .lying { page: lying }
@@ -199,12 +204,11 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   }
 
   /** How the pages of an attached file differ from it; empty if they do not. */
-  static String remarks(Set<Remark> remarks) {
+  static String remarks(Attachments.Prepared file) {
+    String remarks = Remark.displayText(file.remarks(), file.notes());
     return remarks.isEmpty()
         ? ""
-        : "<p class=\"remarks\">"
-            + Remark.displayText(remarks)
-            + " Open the file to see the original.</p>";
+        : "<p class=\"remarks\">" + escape(remarks) + " Open the file to see the original.</p>";
   }
 
   private static void contents(StringBuilder out, Booklet booklet, List<Place> places) {
@@ -242,7 +246,8 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   }
 
   /** A captioned empty page for each page of an attached file. */
-  static String attached(Part part, List<ImportedPage> pages, Set<Remark> remarks) {
+  static String attached(Part part, Attachments.Prepared file) {
+    List<ImportedPage> pages = file.pages();
     StringBuilder out = new StringBuilder();
     for (int page = 0; page < pages.size(); page++) {
       out.append("<div class=\"sheet").append(pages.get(page).isLandscape() ? " lying\"" : "\"");
@@ -250,7 +255,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       if (page == 0) {
         out.append("><h2>").append(escape(part.title()));
         out.append("</h2><p>").append(escape(part.from())).append("</p>");
-        out.append(remarks(remarks)).append("</div>");
+        out.append(remarks(file)).append("</div>");
       } else {
         out.append("><p>").append(escape(part.title())).append(", page ").append(page + 1);
         out.append(" of ").append(pages.size()).append("</p></div>");

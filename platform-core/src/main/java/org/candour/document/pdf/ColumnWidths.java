@@ -26,7 +26,44 @@ final class ColumnWidths {
 
   private static final int SENTENCE_WEIGHT = 3;
 
+  /** A table with no more columns than this is never divided. */
+  private static final int FEW_COLUMNS = 7;
+
+  private static final int NARROWEST = 4;
+
   private ColumnWidths() {}
+
+  /** Returns the columns of each piece that fits the page. All start with the first column. */
+  static List<List<Integer>> pieces(Passage.Table table) {
+    int[] needs = IntStream.range(0, table.heads().size()).map(i -> need(table, i)).toArray();
+    if (needs.length <= FEW_COLUMNS || Arrays.stream(needs).sum() <= PAGE_WIDTH) {
+      return List.of(IntStream.range(0, needs.length).boxed().toList());
+    }
+    List<List<Integer>> pieces = new ArrayList<>();
+    int left = 0;
+    for (int column = 1; column < needs.length; column++) {
+      if (needs[column] > left) {
+        pieces.add(new ArrayList<>(List.of(0)));
+        left = REPORT_PAGE_WIDTH - needs[0];
+      }
+      pieces.get(pieces.size() - 1).add(column);
+      left -= needs[column];
+    }
+    return pieces;
+  }
+
+  private static int need(Passage.Table table, int column) {
+    return PADDING
+        + Stream.concat(
+                Stream.of(table.heads().get(column)),
+                IntStream.range(0, table.rows().size()).mapToObj(row -> table.cell(row, column)))
+            .mapToInt(
+                cell ->
+                    cell.length() > LONGEST_NAME
+                        ? 2 * LONGEST_WORD
+                        : Math.min(longestWord(cell), LONGEST_WORD))
+            .reduce(NARROWEST, Math::max);
+  }
 
   /** Returns the column widths as percentages of the page, from the left. */
   static List<Integer> of(Passage.Table table) {

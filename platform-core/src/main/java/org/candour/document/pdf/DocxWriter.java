@@ -7,7 +7,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,10 @@ public final class DocxWriter {
 
   private static final String FOLDER = "word/";
 
-  /** The templates of the package's parts. The content types part must come first. */
+  /**
+   * The templates of the package's parts. The content types part must come first, and the numbering
+   * after the document that uses it.
+   */
   private static final List<String> PARTS =
       List.of(
           "[Content_Types].xml",
@@ -89,7 +91,37 @@ public final class DocxWriter {
    * @param image the image, if the piece is one
    */
   public record Piece(
-      String style, List<String> lines, List<List<List<String>>> rows, Optional<Image> image) {
+      String style,
+      List<String> lines,
+      List<List<List<String>>> rows,
+      Optional<Image> image,
+      List<WordLists.Entry> items) {
+
+    Piece(String style, List<String> lines, List<List<List<String>>> rows, Optional<Image> image) {
+      this(style, lines, rows, image, List.of());
+    }
+
+    public boolean hasHeads() {
+      return table().hasHeads();
+    }
+
+    public boolean isDense() {
+      return !isBlank() && ColumnWidths.isDense(table());
+    }
+
+    public boolean fitsOnPage(List<List<String>> row) {
+      return FittedTables.staysOnOnePage(texts(row));
+    }
+
+    private Passage.Table table() {
+      return new Passage.Table(
+          style, texts(rows.get(0)), rows.stream().skip(1).map(Piece::texts).toList());
+    }
+
+    private static List<String> texts(List<List<String>> row) {
+      return row.stream().map(cell -> String.join("\n", cell)).toList();
+    }
+
     /** Whether it is a table to fill in, whose rows need room and may run over a page. */
     public boolean isBlank() {
       int labels = rows.get(0).size() > 1 ? 1 : 0;
@@ -102,12 +134,9 @@ public final class DocxWriter {
 
     /** Returns the width of each column. In a table to fill in, longer headings get more. */
     public List<Integer> widths() {
-      int columns = rows.get(0).size();
-      if (!isBlank()) {
-        return Collections.nCopies(columns, TEXT_WIDTH / columns);
-      }
-      List<String> heads = rows.get(0).stream().map(head -> String.join(" ", head)).toList();
-      return ColumnWidths.of(new Passage.Table(style, heads, List.of())).stream()
+      return ColumnWidths.of(
+              isBlank() ? new Passage.Table(style, texts(rows.get(0)), List.of()) : table())
+          .stream()
           .map(percent -> TEXT_WIDTH * percent / 100)
           .toList();
     }
@@ -142,11 +171,13 @@ public final class DocxWriter {
     VelocityContext context = new VelocityContext();
     context.put("paper", paper);
     Map<Image, byte[]> images = new LinkedHashMap<>();
+    WordLists lists = new WordLists();
+    context.put("lists", lists);
     boolean report = paper.isReport();
     if (report) {
       context.put("report", new WordReport(paper, images));
     } else {
-      context.put("pieces", pieces(paper, images));
+      context.put("pieces", pieces(paper, images, lists));
     }
     context.put("images", List.copyOf(images.keySet()));
     ReferenceInsertionEventHandler plain =
@@ -178,7 +209,8 @@ public final class DocxWriter {
   }
 
   /** Returns the body of the document, and adds the PNG of each image in it to {@code images}. */
-  private static List<Piece> pieces(GeneratedPaper paper, Map<Image, byte[]> images) {
+  private static List<Piece> pieces(
+      GeneratedPaper paper, Map<Image, byte[]> images, WordLists lists) {
     List<Piece> pieces = new ArrayList<>();
     BiConsumer<Image, byte[]> addImage =
         (image, png) -> {
@@ -206,6 +238,11 @@ public final class DocxWriter {
       } else if (passage instanceof Passage.Answer answer) {
         pieces.add(paragraph("Heading3", answer.question()));
         pieces.add(paragraph("Normal", answer.text()));
+      } else if (passage instanceof Passage.Subheading subheading) {
+        pieces.add(paragraph("Heading3", subheading.text()));
+      } else if (passage instanceof Passage.Items list) {
+        pieces.add(
+            new Piece("ListParagraph", List.of(), List.of(), Optional.empty(), lists.add(list)));
       } else if (passage instanceof Passage.Points points) {
         points.texts().forEach(point -> pieces.add(paragraph("ListBullet", point)));
       } else if (passage instanceof Passage.Table table) {

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
@@ -44,6 +45,25 @@ record OtherScripts(Typeface face) {
   boolean canPrint(String text) {
     List<String> runs = runs(text);
     return isShort(runs) && runs.stream().allMatch(ShapedText::canShape);
+  }
+
+  /** Returns the characters that are lost. If each has a font but not all together, the first. */
+  IntStream lost(String text) {
+    if (canPrint(text)) {
+      return IntStream.empty();
+    }
+    List<String> runs = runs(text);
+    List<String> failing =
+        isShort(runs)
+            ? runs.stream().distinct().filter(run -> !ShapedText.canShape(run)).toList()
+            : runs;
+    int[] missing =
+        failing.stream()
+            .flatMapToInt(String::codePoints)
+            .distinct()
+            .filter(letter -> !canPrint(Character.toString(letter)))
+            .toArray();
+    return missing.length > 0 ? IntStream.of(missing) : IntStream.of(failing.get(0).codePointAt(0));
   }
 
   private List<String> runs(String text) {

@@ -3,6 +3,7 @@ package org.candour.document.pdf;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.document.drawing.Drawing;
 
 /**
@@ -19,6 +20,9 @@ public sealed interface Passage {
   record Words(String text) implements Passage {}
 
   record Heading(String text) implements Passage {}
+
+  /** A heading within a section, one level below the heading or chapter before it. */
+  record Subheading(String text) implements Passage {}
 
   /**
    * The title of a main part of a report, above its headings. Numbered ones are in the contents.
@@ -94,6 +98,41 @@ public sealed interface Passage {
     }
   }
 
+  /** An author's list, whose items may be numbered and may have lists of their own. */
+  record Items(List<Item> items) implements Passage {
+    public Items {
+      items = List.copyOf(items);
+    }
+
+    /**
+     * One item.
+     *
+     * @param number as the author typed it, such as "3." or "b)"; empty for a bullet
+     */
+    public record Item(String number, String text, List<Item> children) {
+      public Item {
+        children = List.copyOf(children);
+      }
+
+      public boolean isNumbered() {
+        return !number.isEmpty();
+      }
+
+      public String numberAndText() {
+        return isNumbered() ? number + " " + text : text;
+      }
+    }
+
+    /** Returns the items at every depth, in reading order. */
+    public List<Item> flattened() {
+      return items.stream()
+          .flatMap(
+              item ->
+                  Stream.concat(Stream.of(item), new Items(item.children()).flattened().stream()))
+          .toList();
+    }
+  }
+
   /** A question and its answer. */
   record Answer(String question, String text) implements Passage {}
 
@@ -142,6 +181,11 @@ public sealed interface Passage {
     /** Returns the text of a cell, which is empty beyond the end of a short row. */
     public String cell(int row, int column) {
       return column < rows.get(row).size() ? rows.get(row).get(column) : "";
+    }
+
+    /** Whether it has a header row. Blank heads only give the number of columns. */
+    public boolean hasHeads() {
+      return heads.stream().anyMatch(head -> !head.isBlank());
     }
 
     public boolean isTotal(int row) {

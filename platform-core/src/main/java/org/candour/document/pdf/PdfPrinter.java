@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 import org.candour.document.convert.OfficeConverter;
 import org.candour.document.pdf.Booklet.Printed;
 
@@ -81,6 +82,13 @@ public final class PdfPrinter {
       new PrintJob(new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts, out)
           .print(paper);
     }
+  }
+
+  /** Returns the characters of a text that this server's fonts cannot print. */
+  public IntStream unprintable(String text) {
+    return text.codePoints().allMatch(face::canRender)
+        ? IntStream.empty()
+        : scripts.lost(BookletHtmlBuilder.escape(text));
   }
 
   ReportPages paginate(GeneratedPaper paper) throws IOException {

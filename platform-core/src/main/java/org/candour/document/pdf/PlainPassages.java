@@ -68,6 +68,12 @@ public final class PlainPassages {
     if (passage instanceof Passage.Points points) {
       return points.texts().stream();
     }
+    if (passage instanceof Passage.Items list) {
+      return list.flattened().stream().map(Passage.Items.Item::numberAndText);
+    }
+    if (passage instanceof Passage.Subheading subheading) {
+      return Stream.of(subheading.text());
+    }
     if (passage instanceof Passage.Picture picture) {
       return Stream.of(picture.drawing().description());
     }

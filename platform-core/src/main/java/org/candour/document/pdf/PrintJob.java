@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -127,11 +128,12 @@ final class PrintJob {
     int pagesBefore = pdf.pageCount();
     List<Integer> marks = List.of();
     Set<Remark> remarks = Set.of();
+    Set<String> notes = new LinkedHashSet<>();
     if (part.body() instanceof Body.Unprinted unprinted) {
       return unprinted(unprinted.why());
     } else if (part.body() instanceof Body.Attached file) {
       try {
-        remarks = printAttachment(part, file, attachments, progress);
+        remarks = printAttachment(part, file, attachments, notes, progress);
       } catch (UnprintableFileException e) {
         if (part.pages() == 0) {
           return unprinted(e.why());
@@ -154,7 +156,12 @@ final class PrintJob {
       }
     }
     return new Place(
-        pagesBefore + 1, pdf.pageCount() - pagesBefore, marks, Optional.empty(), remarks);
+        pagesBefore + 1,
+        pdf.pageCount() - pagesBefore,
+        marks,
+        Optional.empty(),
+        remarks,
+        List.copyOf(notes));
   }
 
   private static Place unprinted(UnprintableReason why) {
@@ -222,12 +229,18 @@ final class PrintJob {
   }
 
   private Set<Remark> printAttachment(
-      Part part, Body.Attached file, Attachments attachments, DoubleConsumer progress)
+      Part part,
+      Body.Attached file,
+      Attachments attachments,
+      Set<String> notes,
+      DoubleConsumer progress)
       throws IOException, UnprintableFileException {
     attachments.admit(file.content().length());
     int end = part.pages() == 0 ? Integer.MAX_VALUE : pdf.pageCount() + part.pages();
-    return new FileJob(attachments, file.convert(), end, progress)
-        .print(part, file.content(), file.type(), true);
+    FileJob job = new FileJob(attachments, file.convert(), end, progress);
+    Set<Remark> remarks = job.print(part, file.content(), file.type(), true);
+    notes.addAll(job.notes);
+    return remarks;
   }
 
   private void printNotice(Part part, String notice) throws IOException {
@@ -240,6 +253,7 @@ final class PrintJob {
   private final class FileJob {
     private final Attachments attachments;
     private final boolean convert;
+    private final List<String> notes = new ArrayList<>();
     private final DoubleConsumer progress;
 
     /** The page count that the document must not exceed at the end of the file. */
@@ -265,6 +279,7 @@ final class PrintJob {
         printPages(part, file);
       }
       attachments.countPages(pdf.pageCount() - before);
+      notes.addAll(file.notes());
       Set<Remark> remarks = new HashSet<>(file.remarks());
       for (int i = 0; i < file.enclosures().size(); i++) {
         if (!withEnclosures
@@ -277,7 +292,7 @@ final class PrintJob {
     }
 
     private String opening(Part part, Attachments.Prepared file) {
-      return markup.opening(part) + BookletHtmlBuilder.remarks(file.remarks());
+      return markup.opening(part) + BookletHtmlBuilder.remarks(file);
     }
 
     /** A copy may be printed where the converter is missing, fails or has other fonts. */
@@ -314,7 +329,7 @@ final class PrintJob {
 
   private void printPages(Part part, Attachments.Prepared file) throws IOException {
     List<ImportedPage> sheets = file.pages();
-    String html = markup.document(BookletHtmlBuilder.attached(part, sheets, file.remarks()));
+    String html = markup.document(BookletHtmlBuilder.attached(part, file));
     try (Segment segment = new Segment(html, fonts);
         PDDocument pages = segment.paint()) {
       for (int i = 0; i < sheets.size(); i++) {
@@ -384,7 +399,8 @@ final class PrintJob {
     for (Place place : places) {
       List<Integer> marks = place.marks().stream().map(page -> page + offset).toList();
       int first = place.pages() == 0 ? 0 : place.first() + offset;
-      shifted.add(new Place(first, place.pages(), marks, place.unfit(), place.remarks()));
+      shifted.add(
+          new Place(first, place.pages(), marks, place.unfit(), place.remarks(), place.notes()));
     }
     return shifted;
   }

@@ -1,6 +1,7 @@
 package org.candour.document.pdf;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** How the printed pages of an attached file differ from the file. The names are stored. */
@@ -28,5 +29,9 @@ public enum Remark {
         .sorted()
         .map(remark -> remark.displayText)
         .collect(Collectors.joining(" "));
+  }
+
+  static String displayText(Collection<Remark> remarks, List<String> notes) {
+    return (displayText(remarks) + " " + String.join(" ", notes)).strip();
   }
 }

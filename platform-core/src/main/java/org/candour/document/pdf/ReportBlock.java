@@ -97,9 +97,11 @@ public record ReportBlock(
         next instanceof Passage.Picture
             || next instanceof Passage.Bars
             || next instanceof Passage.Table
+            || next instanceof Passage.Items
             || next instanceof Passage.Points;
     return passage instanceof Passage.Chapter
         || passage instanceof Passage.Heading
+        || passage instanceof Passage.Subheading
         || (next instanceof Passage.Note
             && (passage instanceof Passage.Picture || isShort(passage)))
         || (caption && figure && isShort(passage));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 
 /** The HTML from which a paper in the {@link ReportStyle} is laid out. */
 final class ReportHtml {
@@ -161,6 +162,10 @@ final class ReportHtml {
     } else if (passage instanceof Passage.Answer answer) {
       text(heading, " class=\"minor\"", answer.question());
       text("p", "", answer.text());
+    } else if (passage instanceof Passage.Subheading subheading) {
+      text(heading, " class=\"minor\"", subheading.text());
+    } else if (passage instanceof Passage.Items list) {
+      out.append(ListHtml.of(list));
     } else if (passage instanceof Passage.Points points) {
       out.append("<ul>");
       points.texts().forEach(point -> text("li", "", point));
@@ -242,21 +247,28 @@ final class ReportHtml {
     List<String> alignments =
         table.numericColumns().stream().map(numeric -> numeric ? " class=\"number\"" : "").toList();
     out.append("<table id=\"").append(block.id()).append("\" class=\"data");
-    out.append(ColumnWidths.isDense(table) ? " dense" : "").append("\"><thead><tr>");
-    for (int i = 0; i < widths.size(); i++) {
-      element(
-          "th",
-          alignments.get(i) + " scope=\"col\" style=\"width: " + widths.get(i) + "%\"",
-          table.heads().get(i));
+    out.append(ColumnWidths.isDense(table) ? " dense" : "").append("\">");
+    if (table.hasHeads()) {
+      out.append("<thead><tr>");
+      for (int i = 0; i < widths.size(); i++) {
+        element(
+            "th",
+            alignments.get(i) + " scope=\"col\" style=\"width: " + widths.get(i) + "%\"",
+            table.heads().get(i));
+      }
+      out.append("</tr></thead>");
     }
-    out.append("</tr></thead><tbody>");
+    out.append("<tbody>");
     for (int row = 0; row < table.rows().size(); row++) {
       out.append("<tr id=\"")
           .append(block.rowId(row))
-          .append(table.isTotal(row) ? "\" class=\"total\">" : "\">");
-      element("th", " scope=\"row\"", table.cell(row, 0));
+          .append(table.isTotal(row) ? "\" class=\"total\"" : "\"")
+          .append(TextFlow.breaking(table.rows().get(row)))
+          .append('>');
+      IntFunction<String> width = i -> table.hasHeads() ? "" : TextFlow.width(widths.get(i));
+      element("th", " scope=\"row\"" + width.apply(0), table.cell(row, 0));
       for (int i = 1; i < widths.size(); i++) {
-        element("td", alignments.get(i), table.cell(row, i));
+        element("td", alignments.get(i) + width.apply(i), table.cell(row, i));
       }
       out.append("</tr>");
     }

@@ -13,6 +13,8 @@ final class TextFlow {
   /** The layout cost of one segment: about 150 chronology rows, or 80 pages of prose. */
   private static final long SEGMENT_COST = 300_000;
 
+  private static final long PAGE_COST = 4_000;
+
   private final List<Block> blocks = new ArrayList<>();
 
   /**
@@ -65,7 +67,8 @@ final class TextFlow {
   }
 
   private boolean isHeading(int index) {
-    return blocks.get(index).passage() instanceof Passage.Heading;
+    Passage passage = blocks.get(index).passage();
+    return passage instanceof Passage.Heading || passage instanceof Passage.Subheading;
   }
 
   /** Whether this block is a table row that follows another row. */
@@ -86,8 +89,18 @@ final class TextFlow {
         if (index == from || block.row() == 0) {
           openTable(out, table, block.widths());
         }
-        out.append("<tr id=\"").append(id(index)).append("\">");
-        table.rows().get(block.row()).forEach(cell -> element(out, "td", "", cell));
+        out.append("<tr id=\"")
+            .append(id(index))
+            .append('"')
+            .append(breaking(table.rows().get(block.row())))
+            .append('>');
+        for (int i = 0; i < block.widths().size(); i++) {
+          element(
+              out,
+              "td",
+              table.hasHeads() ? "" : width(block.widths().get(i)),
+              table.cell(block.row(), i));
+        }
         out.append("</tr>");
         if (index == to - 1 || !continuesTable(index + 1)) {
           out.append("</tbody></table>");
@@ -104,9 +117,14 @@ final class TextFlow {
   }
 
   private static void openTable(StringBuilder out, Passage.Table table, List<Integer> widths) {
-    out.append("<table class=\"entries\"><thead><tr>");
+    out.append("<table class=\"entries\">");
+    if (!table.hasHeads()) {
+      out.append("<tbody>");
+      return;
+    }
+    out.append("<thead><tr>");
     for (int i = 0; i < widths.size(); i++) {
-      element(out, "th", " style=\"width: " + widths.get(i) + "%\"", table.heads().get(i));
+      element(out, "th", width(widths.get(i)), table.heads().get(i));
     }
     out.append("</tr></thead><tbody>");
   }
@@ -119,6 +137,14 @@ final class TextFlow {
       element(out, "p", "", answer.text());
     } else if (block.passage() instanceof Passage.Heading heading) {
       element(out, "h2", " class=\"heading\"" + id, heading.text());
+    } else if (block.passage() instanceof Passage.Subheading subheading) {
+      element(out, block.level(), " class=\"question\"" + id, subheading.text());
+    } else if (block.passage() instanceof Passage.Items list) {
+      out.append("<div class=\"items\"")
+          .append(id)
+          .append('>')
+          .append(ListHtml.of(list))
+          .append("</div>");
     } else if (block.passage() instanceof Passage.Points points) {
       out.append("<ul").append(id).append('>');
       points.texts().forEach(text -> element(out, "li", "", text));
@@ -140,5 +166,16 @@ final class TextFlow {
   static void element(StringBuilder out, String name, String attributes, String text) {
     out.append('<').append(name).append(attributes).append('>').append(escape(text));
     out.append("</").append(name).append('>');
+  }
+
+  static String width(int percent) {
+    return " style=\"width: " + percent + "%\"";
+  }
+
+  /** Lets a row that is longer than a page start where it falls. */
+  static String breaking(List<String> row) {
+    return row.stream().anyMatch(cell -> PrintSize.cost(List.of(cell)) > PAGE_COST)
+        ? " style=\"page-break-inside: auto\""
+        : "";
   }
 }

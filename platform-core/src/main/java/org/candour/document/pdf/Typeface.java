@@ -35,6 +35,7 @@ final class Typeface {
   private final byte[] normal = read("DejaVuSansCondensed.ttf");
   private final byte[] bold = read("DejaVuSansCondensed-Bold.ttf");
   private final CmapLookup letters = letters(normal);
+  private final CmapLookup boldLetters = letters(bold);
 
   private static byte[] read(String name) {
     try (InputStream in = Typeface.class.getResourceAsStream(FOLDER + name)) {
@@ -109,6 +110,7 @@ final class Typeface {
     return directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT
         && directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC
         && Character.UnicodeScript.of(codePoint) != Character.UnicodeScript.ARABIC
-        && letters.getGlyphId(codePoint) != 0;
+        && letters.getGlyphId(codePoint) != 0
+        && boldLetters.getGlyphId(codePoint) != 0;
   }
 }

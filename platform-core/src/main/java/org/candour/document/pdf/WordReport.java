@@ -13,7 +13,7 @@ public final class WordReport {
   /** The width between the margins, in twentieths of a point. */
   private static final int TEXT_WIDTH = 9866;
 
-  private static final int LONG_CELL = 600;
+  private static final int PANEL_WIDTH = TEXT_WIDTH - 480;
 
   private static final PdfPrinter PRINTER = new PdfPrinter();
 
@@ -81,19 +81,17 @@ public final class WordReport {
     return pages.breaks().contains(id);
   }
 
-  public List<Integer> widths(Passage.Table table) {
-    return ColumnWidths.inReport(table).stream()
-        .map(percent -> TEXT_WIDTH * percent / 100)
-        .toList();
+  public List<Integer> widths(Passage.Table table, ReportBlock block) {
+    int width = blocks.contains(block) ? TEXT_WIDTH : PANEL_WIDTH;
+    return ColumnWidths.inReport(table).stream().map(percent -> width * percent / 100).toList();
   }
 
   public List<Integer> equalWidths(int columns) {
     return Collections.nCopies(columns, TEXT_WIDTH / columns);
   }
 
-  /** Word cuts off a row that may not be split and is taller than a page. */
   public boolean fitsOnPage(List<String> row) {
-    return row.stream().allMatch(cell -> cell.length() < LONG_CELL);
+    return FittedTables.staysOnOnePage(row);
   }
 
   public String cellStyle(Passage.Table table) {

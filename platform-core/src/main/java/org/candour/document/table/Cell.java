@@ -1,7 +1,10 @@
 package org.candour.document.table;
 
 import java.io.Serializable;
+import java.util.Collection;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A cell of a table.
@@ -12,10 +15,17 @@ import java.util.regex.Pattern;
  * @param fill the background colour as #RRGGBB, or empty; conditional formatting is not applied
  * @param struck whether the whole text is struck through
  * @param merged whether this is a copy of the cell above, with which it is merged
- * @param concealed whether its text has the colour of its background, and so cannot be read
+ * @param concealed whether any text was left out because it cannot be seen
+ * @param remarks how the text differs from what the file shows, as sentences for the user
  */
 public record Cell(
-    String text, String isoDate, String fill, boolean struck, boolean merged, boolean concealed)
+    String text,
+    String isoDate,
+    String fill,
+    boolean struck,
+    boolean merged,
+    boolean concealed,
+    List<String> remarks)
     implements Serializable {
   public static final Cell EMPTY = of("");
 
@@ -26,7 +36,11 @@ public record Cell(
       Pattern.compile("#(N/A|REF!|VALUE!|NAME\\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})|Err:\\d{3}");
 
   public Cell(String text, String isoDate, String fill, boolean struck, boolean merged) {
-    this(text, isoDate, fill, struck, merged, false);
+    this(text, isoDate, fill, struck, merged, false, List.of());
+  }
+
+  public Cell {
+    remarks = List.copyOf(remarks);
   }
 
   public static Cell of(String text) {
@@ -48,15 +62,23 @@ public record Cell(
     return ERROR.matcher(text.strip()).matches();
   }
 
-  Cell styled(String colour, boolean struckThrough) {
-    return new Cell(text, isoDate, colour, struckThrough, merged, concealed);
+  Cell remarked(Collection<String> more) {
+    return new Cell(
+        text,
+        isoDate,
+        fill,
+        struck,
+        merged,
+        concealed,
+        Stream.concat(remarks.stream(), more.stream()).distinct().toList());
   }
 
-  Cell concealedIf(boolean invisible) {
-    return new Cell(text, isoDate, fill, struck, merged, invisible);
+  /** Returns the cell without its content, and with the reason. */
+  Cell withheld(String reason) {
+    return new Cell("", "", fill, false, merged, true, List.of(reason));
   }
 
   Cell mergedCopy() {
-    return new Cell(text, isoDate, fill, struck, true, concealed);
+    return new Cell(text, isoDate, fill, struck, true, concealed, remarks);
   }
 }

@@ -6,7 +6,9 @@ import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.DateUtil;
 
@@ -19,6 +21,8 @@ final class NumberFormatter {
   private static final Pattern LITERALS =
       Pattern.compile("\"[^\"]*\"|\\[(?![hms]+])[^]]*]|\\\\.|_.|\\*.|am/pm");
   private static final int MAX_SERIAL_DAY = 2_958_465; // 31 December 9999
+  private static final Pattern MINUS_ZERO = Pattern.compile("^-(?=0[0.]*$)");
+  private static final int NO_ID = -1;
   private static final int MAX_FORMAT_LENGTH = 255;
 
   private final DataFormatter formatter = new DataFormatter(Locale.UK);
@@ -28,8 +32,15 @@ final class NumberFormatter {
     this.from1904 = from1904;
   }
 
-  Cell format(double value, int formatId, String formatCode) {
-    String code = REGIONAL.getOrDefault(formatId, formatCode);
+  /** Returns the format with this number, given those that the workbook defines. */
+  static String code(int id, Map<Integer, String> defined) {
+    return REGIONAL.getOrDefault(
+        id,
+        defined.getOrDefault(
+            id, Objects.requireNonNullElse(BuiltinFormats.getBuiltinFormat(id), "")));
+  }
+
+  Cell format(double value, String code) {
     if (code.isEmpty() || code.equalsIgnoreCase("General") || code.length() > MAX_FORMAT_LENGTH) {
       // Excel would shorten a telephone or reference number to fit the column
       return Cell.of(
@@ -37,9 +48,11 @@ final class NumberFormatter {
               ? BigDecimal.valueOf((long) value).toPlainString()
               : formatter.formatRawCellContents(value, 0, "General"));
     }
-    String text = formatter.formatRawCellContents(value, formatId, code, from1904).strip();
-    boolean date = value >= 0 && value <= MAX_SERIAL_DAY && DateUtil.isADateFormat(formatId, code);
-    return date ? new Cell(text, iso(value, code), "", false, false) : Cell.of(text);
+    String text = formatter.formatRawCellContents(value, NO_ID, code, from1904).strip();
+    boolean date = value >= 0 && value <= MAX_SERIAL_DAY && DateUtil.isADateFormat(NO_ID, code);
+    return date
+        ? new Cell(text, iso(value, code), "", false, false)
+        : Cell.of(MINUS_ZERO.matcher(text).replaceFirst(""));
   }
 
   /** Returns the number under which the workbook would store a date. */

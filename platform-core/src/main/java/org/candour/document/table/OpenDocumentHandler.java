@@ -1,100 +1,81 @@
 package org.candour.document.table;
 
+import static org.candour.document.table.OpenDocumentStyles.CELL;
+
 import java.io.IOException;
-import java.nio.CharBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import org.apache.poi.hssf.record.PaletteRecord;
+import org.apache.poi.ss.util.CellRangeAddress;
 import org.candour.document.office.ZipContainer;
-import org.xml.sax.Attributes;
-import org.xml.sax.helpers.DefaultHandler;
+import org.candour.document.table.StoredCell.Run;
 
 /**
- * Reads the tables of an .ods or .odt file as a stream; POI does not support OpenDocument. The file
- * stores each cell's displayed text, so no number formatting is needed.
+ * Reads an .ods file as a stream; POI does not support OpenDocument. The file stores each cell's
+ * displayed text, so numbers need no formatting.
  */
-final class OpenDocumentHandler extends DefaultHandler {
-  private static final int MAX_MERGES = 100_000;
+final class OpenDocumentHandler {
   private static final int MAX_ROW = 1 << 24;
-
-  private record Merge(int column, int firstRow, int lastRow) {}
+  private static final String STYLE = "style-name";
+  private static final String CELL_STYLE = "default-cell-style-name";
 
   private final TableCollector tables;
   private final OpenDocumentStyles styles = new OpenDocumentStyles();
-  private final StringBuilder text = new StringBuilder();
+  private final CellPainter painter =
+      new CellPainter(new NumberFormatter(false), new PaletteRecord());
   private final List<String> columnStyles = new ArrayList<>();
-  private final List<Merge> merges = new ArrayList<>();
-
-  /** Whether each open paragraph or span is struck through. */
-  private final Deque<Boolean> struck = new ArrayDeque<>();
-
-  private boolean spreadsheet;
-  private int ignoredDepth;
-  private int tableDepth;
-  private String sheetName = "";
-  private boolean sheetHidden;
+  private final Map<String, List<ConditionalRule>> styleRules = new HashMap<>();
+  private SheetGrid grid;
   private int row;
-  private int rowCount;
-  private boolean rowHidden;
-  private String rowStyle = "";
   private int column;
-  private int columnCount;
-  private String cellStyle = "";
-  private String isoDate = "";
-  private String storedValue = "";
-  private boolean hasStruckText;
-  private boolean hasPlainText;
 
   private OpenDocumentHandler(TableCollector tables) {
     this.tables = tables;
+    grid = new SheetGrid(tables);
   }
 
   static void read(ZipContainer zip, TableCollector tables) throws IOException {
     OpenDocumentHandler handler = new OpenDocumentHandler(tables);
-    zip.parse("styles.xml", handler.styles);
-    zip.parse("content.xml", handler);
+    XmlElement.read(zip, "styles.xml", handler::consume);
+    XmlElement.read(zip, "content.xml", handler::consume);
   }
 
-  @Override
-  public void startElement(String uri, String name, String qualified, Attributes attributes) {
-    if (name.equals("changed-region") || name.equals("change-info")) {
-      tables.noteOnFile(TableCollector.TRACKED_CHANGES);
-    }
-    if (ignoredDepth > 0 || isIgnored(name, attributes)) {
-      ignoredDepth++;
-    } else if (name.equals("table")) {
-      if (tableDepth++ == 0) {
-        sheetName = XmlAttributes.text(attributes, "name");
-        sheetHidden = styles.isHidden(XmlAttributes.text(attributes, "style-name"));
-        row = 1;
-      }
-    } else if (tableDepth == 0) {
-      spreadsheet |= name.equals("spreadsheet");
-      styles.startElement(uri, name, qualified, attributes);
-    } else {
-      startContent(name, attributes);
-      if (tableDepth == 1) {
-        startStructure(name, attributes);
-      }
-    }
+  private OdsOverlays overlays() {
+    return new OdsOverlays(styles, grid);
   }
 
-  private boolean isIgnored(String name, Attributes attributes) {
-    if (tableDepth == 0) {
-      return name.equals("tracked-changes") || name.equals("dde-links");
+  private boolean consume(XmlElement element) {
+    switch (element.name()) {
+      case "font-face-decls", "styles", "automatic-styles", "master-styles" ->
+          styles.addAll(element);
+      case "change-info" -> tables.noteOnFile(TableCollector.TRACKED_CHANGES);
+      case "binary-data", "cell-content-change" -> {}
+      default -> {
+        return tableOf(element).parent().name().equals("spreadsheet") && consumeInSheet(element);
+      }
     }
-    switch (name) {
-      case "annotation" -> tables.noteOnFile(TableCollector.COMMENTS);
-      case "note" -> tables.noteOnFile(TableCollector.FOOTNOTES);
-      case "frame", "custom-shape", "shapes" -> tables.noteOnSheet(TableCollector.PICTURES);
-      case "p", "span" -> {
-        if (!styles.isHidden(XmlAttributes.text(attributes, "style-name"))) {
-          return false;
+    return true;
+  }
+
+  private static XmlElement tableOf(XmlElement element) {
+    return !element.exists() || element.name().equals("table")
+        ? element
+        : tableOf(element.parent());
+  }
+
+  private boolean consumeInSheet(XmlElement element) {
+    switch (element.name()) {
+      case "table-column" -> readColumn(element);
+      case CELL, "covered-table-cell" -> {
+        if (!grid.isFull()) {
+          readCell(element);
         }
-        tables.noteOnFile(TableCollector.HIDDEN_TEXT);
       }
+      case "table-row" -> endRow(element);
+      case "table" -> endSheet(element);
       default -> {
         return false;
       }
@@ -102,124 +83,138 @@ final class OpenDocumentHandler extends DefaultHandler {
     return true;
   }
 
-  private void startStructure(String name, Attributes attributes) {
-    switch (name) {
-      case "table-column" -> {
-        int first = columnStyles.size();
-        int count = XmlAttributes.number(attributes, "number-columns-repeated", 1);
-        for (int i = 0; i < count && columnStyles.size() < tables.maxColumns(); i++) {
-          columnStyles.add(XmlAttributes.text(attributes, "default-cell-style-name"));
-        }
-        if (isCollapsed(attributes)) {
-          tables.hideColumns(first, columnStyles.size() - 1);
-        }
+  private static int count(XmlElement element, String attribute) {
+    return Math.max(1, Math.min(MAX_ROW, element.integer(attribute, 1)));
+  }
+
+  private double size(XmlElement band, String property, SheetAxis axis) {
+    return band.get("visibility").matches("collapse|filter")
+        ? 0
+        : OpenDocumentStyles.points(
+            styles.property(band.name(), band.get(STYLE), property), axis.usualSize());
+  }
+
+  private void readColumn(XmlElement element) {
+    int first = columnStyles.size();
+    columnStyles.addAll(
+        Collections.nCopies(
+            Math.min(tables.maxColumns() - first, count(element, "number-columns-repeated")),
+            element.get(CELL_STYLE)));
+    grid.columns.set(
+        first,
+        columnStyles.size() - 1,
+        size(element, "column-width", grid.columns),
+        CellFormat.NONE);
+  }
+
+  private void readCell(XmlElement cell) {
+    int end = Math.min(tables.maxColumns() + 1, column + count(cell, "number-columns-repeated"));
+    int down = count(cell, "number-rows-spanned");
+    int across = count(cell, "number-columns-spanned");
+    if (down > 1 || across > 1) {
+      grid.merge(new CellRangeAddress(row, row + down - 1, column, column + across - 1));
+    }
+    List<Run> runs = paragraphs(cell);
+    if (cell.name().equals(CELL)) {
+      for (int at = column; at < end; at++) {
+        grid.cell(at, stored(cell, runs, styleOf(cell, at)));
       }
-      case "table-row" -> {
-        rowCount = Math.min(MAX_ROW, XmlAttributes.number(attributes, "number-rows-repeated", 1));
-        rowHidden = isCollapsed(attributes);
-        rowStyle = XmlAttributes.text(attributes, "default-cell-style-name");
-        column = 0;
-      }
-      case "table-cell", "covered-table-cell" -> startCell(attributes);
-      default -> {}
+    } else if (!runs.isEmpty()) {
+      grid.cell(column, StoredCell.of(runs, CellFormat.NONE.with(CellFormat.Trait.HIDDEN, true)));
     }
+    column = Math.min(tables.maxColumns(), end);
   }
 
-  private static boolean isCollapsed(Attributes attributes) {
-    return Set.of("collapse", "filter").contains(XmlAttributes.text(attributes, "visibility"));
+  private String styleOf(XmlElement cell, int at) {
+    if (cell.has(STYLE)) {
+      return cell.get(STYLE);
+    }
+    if (cell.parent().has(CELL_STYLE)) {
+      return cell.parent().get(CELL_STYLE);
+    }
+    return at < columnStyles.size() && !columnStyles.get(at).isEmpty()
+        ? columnStyles.get(at)
+        : "Default";
   }
 
-  private void startCell(Attributes attributes) {
-    text.setLength(0);
-    hasStruckText = false;
-    hasPlainText = false;
-    columnCount =
-        Math.min(
-            tables.maxColumns() + 1,
-            XmlAttributes.number(attributes, "number-columns-repeated", 1));
-    cellStyle = XmlAttributes.text(attributes, "style-name");
-    if (cellStyle.isEmpty()) {
-      cellStyle =
-          rowStyle.isEmpty() && column < columnStyles.size() ? columnStyles.get(column) : rowStyle;
+  private StoredCell stored(XmlElement cell, List<Run> runs, String style) {
+    Double number = OpenDocumentStyles.number(cell);
+    if (runs.isEmpty()
+        && number == null
+        && !cell.has("string-value")
+        && !cell.has("boolean-value")) {
+      return StoredCell.of(runs, styles.cell(style));
     }
-    isoDate = styles.isoDate(cellStyle, attributes);
-    storedValue = isoDate.isEmpty() ? XmlAttributes.text(attributes, "value") : isoDate;
-    int spanned = Math.min(MAX_ROW, XmlAttributes.number(attributes, "number-rows-spanned", 1));
-    if (spanned > 1 && merges.size() < MAX_MERGES) {
-      merges.add(new Merge(column, row, row + spanned - 1));
-    }
+    XmlElement data = styles.dataStyle(style, number);
+    String date = OpenDocumentStyles.isoDate(data, cell);
+    boolean hidden =
+        (runs.isEmpty() && cell.child("p").exists())
+            || (tableOf(cell).flag("protected", false)
+                && styles.property(CELL, style, "cell-protect").equals("hidden-and-protected"));
+    String value =
+        date.isEmpty()
+            ? cell.get("value") + cell.get("string-value") + cell.get("boolean-value")
+            : date;
+    return new StoredCell(
+        runs.isEmpty() ? List.of(new Run(value, CellFormat.NONE)) : runs,
+        number,
+        date,
+        OpenDocumentStyles.effectOf(data)
+            .over(styles.cell(style))
+            .with(CellFormat.Trait.HIDDEN, hidden),
+        styleRules.computeIfAbsent(
+            style,
+            name ->
+                styles.find(CELL, name).children("map").stream().map(overlays()::rule).toList()));
   }
 
-  private void startContent(String name, Attributes attributes) {
-    switch (name) {
-      case "p", "h", "span" ->
-          struck.push(
-              styles.isStruck(XmlAttributes.text(attributes, "style-name"))
-                  || (struck.isEmpty() ? styles.isStruck(cellStyle) : struck.element()));
-      case "list" -> tables.noteOnSheet(TableCollector.NUMBERS);
-      case "control", "fieldmark" -> tables.noteOnSheet(TableCollector.CONTROLS);
-      case "conditional-format" -> tables.noteOnSheet(TableCollector.CONDITIONAL);
-      case "s", "tab" -> TableCollector.append(text, " ");
-      case "line-break" -> TableCollector.append(text, "\n");
-      default -> {}
-    }
-  }
-
-  @Override
-  public void characters(char[] characters, int start, int length) {
-    if (ignoredDepth == 0 && !struck.isEmpty()) {
-      CharBuffer more = CharBuffer.wrap(characters, start, length);
-      TableCollector.append(text, more);
-      boolean visible = !more.toString().isBlank();
-      hasStruckText |= visible && struck.element();
-      hasPlainText |= visible && !struck.element();
-    }
-  }
-
-  @Override
-  public void endElement(String uri, String name, String qualified) {
-    if (ignoredDepth > 0) {
-      ignoredDepth--;
-    } else if (tableDepth > 0 && Set.of("p", "h", "span").contains(name)) {
-      struck.pop();
-      TableCollector.append(text, name.equals("span") ? "" : "\n");
-    } else if (name.equals("table")) {
-      if (--tableDepth == 0) {
-        endTable();
-      }
-    } else if (tableDepth == 1 && name.endsWith("table-cell")) {
-      if (name.equals("table-cell")) { // a covered cell is not displayed
-        endCell();
-      }
-      column = Math.min(tables.maxColumns(), column + columnCount);
-    } else if (tableDepth == 1 && name.equals("table-row")) {
-      tables.endRows(row, rowCount, rowHidden, List.of());
-      row = Math.min(MAX_ROW, row + rowCount);
-    }
-  }
-
-  private void endCell() {
-    String shown = text.isEmpty() ? storedValue : text.toString().strip();
-    String fill = styles.fill(cellStyle);
-    for (int i = 0; i < columnCount && !(shown.isEmpty() && fill.isEmpty()); i++) {
-      if (styles.isConcealed(cellStyle)) {
-        tables.cell(column + i, new Cell(shown, isoDate, fill, hasStruckText, false, true));
-      } else if (isoDate.isEmpty()) {
-        tables.textCell(column + i, shown, fill, hasStruckText, hasPlainText);
+  private List<Run> paragraphs(XmlElement cell) {
+    List<Run> runs = new ArrayList<>();
+    for (XmlElement part : cell.children()) {
+      if (part.name().equals("p") || part.name().equals("h")) {
+        addRuns(part, styles.changes("paragraph", part.get(STYLE)), runs);
+        runs.add(new Run("\n", CellFormat.NONE));
       } else {
-        tables.cell(column + i, new Cell(shown, isoDate, fill, hasStruckText, false));
+        overlays().read(part, row, column);
+      }
+    }
+    while (!runs.isEmpty() && runs.get(runs.size() - 1).text().isBlank()) {
+      runs.remove(runs.size() - 1);
+    }
+    return runs.stream().dropWhile(run -> run.text().isBlank()).toList();
+  }
+
+  private void addRuns(XmlElement parent, CellFormat format, List<Run> runs) {
+    for (XmlElement part : parent.content()) {
+      switch (part.name()) {
+        case XmlElement.TEXT -> runs.add(new Run(part.text(), format));
+        case "s", "tab" -> runs.add(new Run(" ", format));
+        case "line-break" -> runs.add(new Run("\n", format));
+        case "span", "a", "date", "time", "sheet-name", "title" ->
+            addRuns(part, styles.changes("text", part.get(STYLE)).over(format), runs);
+        default -> overlays().read(part, row, column);
       }
     }
   }
 
-  private void endTable() {
-    merges.forEach(merge -> tables.mergeDown(merge.column(), merge.firstRow(), merge.lastRow()));
-    merges.clear();
+  private void endRow(XmlElement element) {
+    int count = count(element, "number-rows-repeated");
+    element.children().forEach(other -> overlays().read(other, -1, 0));
+    grid.rows.set(row, row + count - 1, size(element, "row-height", grid.rows), CellFormat.NONE);
+    grid.endRows(row, count);
+    row = Math.min(MAX_ROW, row + count);
+    column = 0;
+  }
+
+  private void endSheet(XmlElement table) {
+    table.children().forEach(other -> overlays().read(other, -1, 0));
+    overlays().readPageStyle(table.get(STYLE));
+    grid.end(
+        table.get("name"),
+        styles.property("table", table.get(STYLE), "display").equals("false"),
+        painter);
+    grid = new SheetGrid(tables);
     columnStyles.clear();
-    if (spreadsheet) {
-      tables.endSheet(sheetName, sheetHidden);
-    } else {
-      tables.endTable();
-    }
+    row = 0;
   }
 }

@@ -9,7 +9,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.io.input.BoundedInputStream;
@@ -21,7 +24,8 @@ import org.apache.commons.io.input.BoundedInputStream;
 public final class TableCodec {
   private static final int MAX_BYTES = 56 << 20;
   private static final int MAX_TEXT_BYTES = 3 << 20;
-  private static final int MAX_NOTES = 20;
+  private static final int MAX_NOTES = 40;
+  private static final int MAX_REMARK_LISTS = 10_000;
 
   private TableCodec() {}
 
@@ -34,6 +38,7 @@ public final class TableCodec {
       for (Sheet sheet : file.sheets()) {
         write(out, sheet);
       }
+      writeRemarks(out, file);
     } catch (IOException inMemory) {
       throw new UncheckedIOException(inMemory);
     }
@@ -85,8 +90,64 @@ public final class TableCodec {
       for (int sheets = in.readUnsignedByte(); sheets > 0; sheets--) {
         readSheet(in, tables);
       }
+      return in.read() < 0 ? tables.result() : withRemarks(in, tables.result());
     }
-    return tables.result();
+  }
+
+  /** Remarks follow all the sheets, where a release that knows none of them stops reading. */
+  private static void writeRemarks(DataOutputStream out, TableFile file) throws IOException {
+    out.writeBoolean(true);
+    Map<List<String>, Integer> lists = new HashMap<>();
+    for (Row row : file.sheets().stream().flatMap(sheet -> sheet.rows().stream()).toList()) {
+      out.writeByte(row.cells().size());
+      for (Cell cell : row.cells()) {
+        out.writeShort(lists.getOrDefault(cell.remarks(), lists.size()));
+        if (lists.putIfAbsent(cell.remarks(), lists.size()) == null) {
+          write(out, String.join("\n", cell.remarks()));
+        }
+        out.writeBoolean(cell.concealed());
+      }
+    }
+  }
+
+  private static TableFile withRemarks(DataInputStream in, TableFile file) throws IOException {
+    TableCollector tables = new TableCollector(TableLimits.DEFAULT);
+    List<List<String>> lists = new ArrayList<>();
+    for (Sheet sheet : file.sheets()) {
+      for (Row row : sheet.rows()) {
+        int cells = in.readUnsignedByte();
+        for (int column = 0; column < cells; column++) {
+          tables.cell(column, withRemarks(in, row.cell(column), lists));
+        }
+        tables.endRows(row.number(), 1, row.hidden(), row.notes());
+      }
+      sheet.hiddenColumns().forEach(column -> tables.hideColumns(column, column));
+      sheet.notes().forEach(tables::noteOnSheet);
+      if (sheet.truncated()) {
+        tables.truncate();
+      }
+      tables.endSheet(sheet.name(), sheet.hidden());
+    }
+    return new TableFile(tables.result().sheets(), file.unreadSheets(), file.notes());
+  }
+
+  private static Cell withRemarks(DataInputStream in, Cell cell, List<List<String>> lists)
+      throws IOException {
+    int index = in.readUnsignedShort();
+    if (index > Math.min(lists.size(), MAX_REMARK_LISTS)) {
+      throw new IOException("A remark has an impossible number");
+    }
+    if (index == lists.size()) {
+      lists.add(List.copyOf(notes(in)));
+    }
+    return new Cell(
+        cell.text(),
+        cell.isoDate(),
+        cell.fill(),
+        cell.struck(),
+        cell.merged(),
+        in.readBoolean(),
+        lists.get(index));
   }
 
   private static void readSheet(DataInputStream in, TableCollector tables) throws IOException {

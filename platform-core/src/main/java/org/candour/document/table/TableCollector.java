@@ -9,20 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Collects the cells that a reader finds, and enforces the limits for every format. */
-final class TableCollector {
-  static final String COMMENTS = "Comments in the file are not read.";
-  static final String TRACKED_CHANGES =
+public final class TableCollector {
+  public static final String COMMENTS = "Comments in the file are not read.";
+  public static final String TRACKED_CHANGES =
       "The file has tracked changes. It is read as if they had all been accepted.";
-  static final String HIDDEN_TEXT = "Text that is formatted as hidden is not read.";
-  static final String FOOTNOTES = "Footnotes and endnotes are not read.";
-  static final String NUMBERS = "Automatic numbers and bullets are not read. Type any that matter.";
-  static final String CONTROLS =
-      "Drop-down fields and check boxes are not read. Type their values into the cells.";
-  static final String CONDITIONAL = "Colours and icons from conditional formatting are not read.";
-  static final String PICTURES = "Pictures and symbols in cells are not read.";
 
   /** The most characters in one cell; Excel allows 32,767. */
-  private static final int MAX_CELL_LENGTH = 1 << 20;
+  public static final int MAX_CELL_LENGTH = 1 << 20;
 
   private final TableLimits limits;
   private final List<Sheet> sheets = new ArrayList<>();
@@ -36,27 +29,32 @@ final class TableCollector {
   private long characters;
   private boolean truncated;
 
-  TableCollector(TableLimits limits) {
+  public TableCollector(TableLimits limits) {
     this.limits = limits;
   }
 
   /** Returns whether further rows of the current sheet would be ignored. */
-  boolean isFull() {
+  public boolean isFull() {
     return truncated || sheets.size() >= limits.sheets();
   }
 
-  void truncate() {
+  public void truncate() {
     truncated = true;
+  }
+
+  /** Returns whether a further sheet of this size would be within the limits. */
+  boolean hasRoomFor(int rowCount, long moreCells, long moreCharacters) {
+    return rowCount <= limits.rows()
+        && cellCount + moreCells <= limits.cells()
+        && characters + moreCharacters <= limits.characters();
+  }
+
+  void noteUnreadColumns() {
+    noteOnSheet("Columns after " + Sheet.columnLetter(limits.columns() - 1) + " are not read.");
   }
 
   int maxColumns() {
     return limits.columns();
-  }
-
-  /** Appends text to a cell that is being read, failing before it can exhaust the heap. */
-  static void append(StringBuilder cell, CharSequence text) {
-    requireCellLength(cell.length() + text.length());
-    cell.append(text);
   }
 
   static void requireCellLength(int length) {
@@ -66,22 +64,14 @@ final class TableCollector {
   }
 
   /** Sets a cell of the current row. */
-  void cell(int column, Cell cell) {
+  public void cell(int column, Cell cell) {
     if (column >= limits.columns()) {
       if (!cell.isBlank()) {
-        noteOnSheet("Columns after " + Sheet.columnLetter(limits.columns() - 1) + " are not read.");
+        noteUnreadColumns();
       }
-    } else if (!cell.isBlank() || !cell.fill().isEmpty()) {
+    } else if (!cell.isBlank() || !cell.fill().isEmpty() || !cell.remarks().isEmpty()) {
       set(cells, column, cell);
     }
-  }
-
-  /** Sets a cell of a document's table, where any part of the text may be struck through. */
-  void textCell(int column, String text, String fill, boolean hasStruck, boolean hasPlain) {
-    if (hasStruck && hasPlain) {
-      noteOnSheet("Words that are struck through are read like any others.");
-    }
-    cell(column, Cell.of(text.strip()).styled(fill, hasStruck && !hasPlain));
   }
 
   private static void set(List<Cell> row, int column, Cell cell) {
@@ -91,13 +81,16 @@ final class TableCollector {
     row.set(column, cell);
   }
 
-  void endRow(int number, boolean hidden) {
+  public void endRow(int number, boolean hidden) {
     endRows(number, 1, hidden, List.of());
   }
 
   /** Ends the current row, which occurs {@code count} times in succession. */
   void endRows(int number, int count, boolean hidden, List<String> notes) {
     boolean blank = cells.stream().allMatch(Cell::isBlank);
+    if (blank) {
+      cells.forEach(cell -> sheetNotes.addAll(cell.remarks()));
+    }
     for (int i = 0; i < count && !blank && !isFull(); i++) {
       cells.forEach(this::count);
       truncated = rows.size() >= limits.rows() || isOverBudget();
@@ -142,13 +135,13 @@ final class TableCollector {
       }
       Row row = below.getValue();
       List<Cell> filled = new ArrayList<>(row.cells());
-      set(filled, column, copy);
+      set(filled, column, copy.remarked(row.cell(column).remarks()));
       below.setValue(new Row(row.number(), filled, row.hidden(), row.notes()));
     }
   }
 
   /** Continues a merged cell from the previous row into one that has just ended. */
-  void mergeWithAbove(int column, int row) {
+  public void mergeWithAbove(int column, int row) {
     Integer above = rows.lowerKey(row);
     if (above != null) {
       mergeDown(column, above, row);
@@ -159,12 +152,12 @@ final class TableCollector {
     sheetNotes.add(note);
   }
 
-  void noteOnFile(String note) {
+  public void noteOnFile(String note) {
     fileNotes.add(note);
   }
 
   /** Ends a document's table, which has a number in place of a name. */
-  void endTable() {
+  public void endTable() {
     endSheet("Table " + (sheets.size() + unreadSheets + 1), false);
   }
 
@@ -188,7 +181,7 @@ final class TableCollector {
     truncated = false;
   }
 
-  TableFile result() {
+  public TableFile result() {
     return new TableFile(sheets, unreadSheets, List.copyOf(fileNotes));
   }
 

@@ -7,15 +7,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.poi.OldFileFormatException;
 import org.apache.poi.openxml4j.exceptions.OpenXML4JException;
-import org.apache.xmlbeans.XmlException;
 import org.candour.document.office.OfficeFile;
 import org.candour.document.office.OfficeFormat;
 import org.candour.document.office.OfficeInspector;
 import org.candour.document.office.ZipContainer;
-import org.xml.sax.SAXException;
 
 /**
- * Reads the tables of an Excel, Word, OpenDocument or CSV file. The format is detected from the
+ * Reads the tables of an Excel, OpenDocument or CSV spreadsheet. The format is detected from the
  * content, so the file's name does not matter.
  */
 public final class TableReader {
@@ -32,7 +30,6 @@ public final class TableReader {
   /** Record systems export these formats under the names of Word and Excel files. */
   private static final Map<Pattern, String> MARKUP =
       Map.of(
-          Pattern.compile("\\{\\\\rtf"), "a Rich Text document",
           Pattern.compile("\\s*<\\?xml"), "an XML file",
           Pattern.compile(
                   "(?i)\\s*(<(!doctype|html|head|meta|body|table|div|style)|MIME-Version:)"),
@@ -83,8 +80,7 @@ public final class TableReader {
     }
     switch (file.format()) {
       case XLS -> XlsReader.read(content, tables);
-      case DOC -> DocReader.read(content, tables);
-      case XLSX, DOCX, ODS, ODT -> readZip(file.format(), content, tables);
+      case XLSX, ODS -> readZip(file.format(), content, tables);
       case DAMAGED -> throw damaged();
       case XLSB -> throw otherFormat(file.format().description(), SAVE_AGAIN);
       default -> throw otherFormat(file.format().description(), CHOOSE_ANOTHER);
@@ -96,10 +92,10 @@ public final class TableReader {
     try (ZipContainer zip = ZipContainer.of(content)) {
       switch (format) {
         case XLSX -> XlsxReader.read(zip, tables);
-        case DOCX -> DocxTableHandler.read(zip, tables);
+
         default -> OpenDocumentHandler.read(zip, tables);
       }
-    } catch (OpenXML4JException | SAXException | XmlException e) {
+    } catch (OpenXML4JException e) {
       throw damaged();
     }
   }

@@ -4,30 +4,20 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.apache.poi.hssf.record.BOFRecord;
 import org.apache.poi.hssf.record.BoolErrRecord;
 import org.apache.poi.hssf.record.BoundSheetRecord;
 import org.apache.poi.hssf.record.CellValueRecordInterface;
 import org.apache.poi.hssf.record.ColumnInfoRecord;
 import org.apache.poi.hssf.record.DateWindow1904Record;
+import org.apache.poi.hssf.record.DefaultRowHeightRecord;
 import org.apache.poi.hssf.record.EOFRecord;
-import org.apache.poi.hssf.record.ExtendedFormatRecord;
-import org.apache.poi.hssf.record.FontRecord;
-import org.apache.poi.hssf.record.FormatRecord;
 import org.apache.poi.hssf.record.FormulaRecord;
 import org.apache.poi.hssf.record.LabelRecord;
 import org.apache.poi.hssf.record.LabelSSTRecord;
-import org.apache.poi.hssf.record.MergeCellsRecord;
 import org.apache.poi.hssf.record.MulBlankRecord;
-import org.apache.poi.hssf.record.NoteRecord;
 import org.apache.poi.hssf.record.NumberRecord;
-import org.apache.poi.hssf.record.PaletteRecord;
 import org.apache.poi.hssf.record.RecordBase;
 import org.apache.poi.hssf.record.RecordFactoryInputStream;
 import org.apache.poi.hssf.record.RowRecord;
@@ -35,22 +25,17 @@ import org.apache.poi.hssf.record.SSTRecord;
 import org.apache.poi.hssf.record.StringRecord;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
-import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.FormulaError;
-import org.apache.poi.ss.util.CellRangeAddress;
-import org.jspecify.annotations.Nullable;
 
 /** Reads an Excel 97-2003 workbook from POI's stream of records. */
 final class XlsReader {
   private final TableCollector tables;
   private final List<BoundSheetRecord> sheets = new ArrayList<>();
-  private final List<ExtendedFormatRecord> styles = new ArrayList<>();
-  private final List<FontRecord> fonts = new ArrayList<>();
-  private final Map<Integer, String> formats = new HashMap<>();
-  private final Map<Integer, CellStyle> styleCache = new HashMap<>();
-  private final BitSet hiddenRows = new BitSet();
+  private final XlsStyles styles = new XlsStyles();
+  private SheetGrid grid;
+  private XlsOverlays overlays;
   private SSTRecord strings = new SSTRecord();
-  private PaletteRecord palette = new PaletteRecord();
+
   private NumberFormatter numbers = new NumberFormatter(false);
   private FormulaRecord lastFormula = new FormulaRecord();
   private List<BoundSheetRecord> inFileOrder = List.of();
@@ -60,6 +45,8 @@ final class XlsReader {
 
   private XlsReader(TableCollector tables) {
     this.tables = tables;
+    grid = new SheetGrid(tables);
+    overlays = new XlsOverlays(styles, grid);
   }
 
   static void read(byte[] content, TableCollector tables) throws IOException {
@@ -67,14 +54,14 @@ final class XlsReader {
         InputStream workbook =
             ole.createDocumentInputStream(HSSFWorkbook.getWorkbookDirEntryName(ole.getRoot()))) {
       XlsReader reader = new XlsReader(tables);
-      RecordFactoryInputStream records = new RecordFactoryInputStream(workbook, false);
-      for (RecordBase next = records.nextRecord(); next != null; next = records.nextRecord()) {
+      RecordFactoryInputStream records = new RecordFactoryInputStream(workbook, true);
+      for (var next = records.nextRecord(); next != null; next = records.nextRecord()) {
         reader.accept(next);
       }
     }
   }
 
-  private void accept(RecordBase next) {
+  private void accept(org.apache.poi.hssf.record.Record next) {
     if (next instanceof BOFRecord) {
       depth++;
     } else if (next instanceof EOFRecord) {
@@ -94,8 +81,12 @@ final class XlsReader {
     } else if (sheet < inFileOrder.size()) {
       endRow();
       BoundSheetRecord ended = inFileOrder.get(sheet);
-      tables.endSheet(ended.getSheetname(), ended.isHidden() || ended.isVeryHidden());
-      hiddenRows.clear();
+      grid.end(
+          ended.getSheetname(),
+          ended.isHidden() || ended.isVeryHidden(),
+          new CellPainter(numbers, styles.palette()));
+      grid = new SheetGrid(tables);
+      overlays = new XlsOverlays(styles, grid);
     }
     sheet++;
   }
@@ -105,121 +96,98 @@ final class XlsReader {
       sheets.add(found);
     } else if (next instanceof SSTRecord found) {
       strings = found;
-    } else if (next instanceof ExtendedFormatRecord found) {
-      styles.add(found);
-    } else if (next instanceof FontRecord found) {
-      fonts.add(found);
-    } else if (next instanceof FormatRecord found) {
-      formats.put(found.getIndexCode(), found.getFormatString());
-    } else if (next instanceof PaletteRecord found) {
-      palette = found;
     } else if (next instanceof DateWindow1904Record found) {
       numbers = new NumberFormatter(found.getWindowing() == 1);
+    } else {
+      styles.accept(next);
     }
   }
 
-  private void readSheet(RecordBase next) {
+  private void readSheet(org.apache.poi.hssf.record.Record next) {
     if (next instanceof RowRecord found) {
-      hiddenRows.set(found.getRowNumber(), found.getZeroHeight());
+      grid.rows.set(
+          found.getRowNumber(),
+          found.getRowNumber(),
+          height(found),
+          found.getFormatted() ? styles.cell(found.getXFIndex()) : CellFormat.NONE);
+    } else if (next instanceof DefaultRowHeightRecord found) {
+      if (found.getRowHeight() > 0) {
+        grid.rows.usualSize(found.getRowHeight() / XlsStyles.TWIPS_PER_POINT);
+      }
     } else if (next instanceof ColumnInfoRecord found) {
-      if (found.getHidden() || found.getColumnWidth() == 0) {
-        tables.hideColumns(found.getFirstColumn(), found.getLastColumn());
-      }
-    } else if (next instanceof MergeCellsRecord found) {
-      endRow();
-      for (int i = 0; i < found.getNumAreas(); i++) {
-        CellRangeAddress range = found.getAreaAt(i);
-        tables.mergeDown(range.getFirstColumn(), range.getFirstRow() + 1, range.getLastRow() + 1);
-      }
-    } else if (next instanceof NoteRecord) {
-      tables.noteOnFile(TableCollector.COMMENTS);
+      grid.columns.set(
+          found.getFirstColumn(),
+          found.getLastColumn(),
+          found.getHidden() ? 0 : found.getColumnWidth() * SheetGrid.CHARACTER_WIDTH / 256,
+          styles.cell(found.getXFIndex()));
     } else if (next instanceof StringRecord result) {
-      add(lastFormula, Cell.of(result.getString()));
+      add(lastFormula, StoredCell.of(result.getString(), styles.cell(lastFormula.getXFIndex())));
     } else if (next instanceof MulBlankRecord blanks) {
       for (int i = 0; i < blanks.getNumColumns(); i++) {
-        add(blanks.getRow(), blanks.getFirstColumn() + i, blanks.getXFAt(i), Cell.EMPTY);
+        add(
+            blanks.getRow(),
+            blanks.getFirstColumn() + i,
+            StoredCell.of(List.of(), styles.cell(blanks.getXFAt(i))));
       }
     } else if (next instanceof CellValueRecordInterface cell) {
-      add(cell, content(cell));
+      add(cell, content(cell, styles.cell(cell.getXFIndex())));
+    } else {
+      overlays.accept(next);
     }
   }
 
-  private Cell content(CellValueRecordInterface cell) {
+  private double height(RowRecord found) {
+    if (found.getZeroHeight()) {
+      return 0;
+    }
+    boolean automatic =
+        found.getHeight() < 0 || (found.getHeight() == 0 && !found.getBadFontHeight());
+    return automatic ? grid.rows.usualSize() : found.getHeight() / XlsStyles.TWIPS_PER_POINT;
+  }
+
+  private StoredCell content(CellValueRecordInterface cell, CellFormat format) {
     if (cell instanceof LabelSSTRecord label) {
-      return Cell.of(strings.getString(label.getSSTIndex()).getString());
+      return StoredCell.of(styles.runs(strings.getString(label.getSSTIndex())), format);
     } else if (cell instanceof LabelRecord label) {
-      return Cell.of(label.getValue());
+      return StoredCell.of(label.getValue(), format);
     } else if (cell instanceof NumberRecord number) {
-      return number(cell, number.getValue());
+      return StoredCell.of(number.getValue(), format);
     } else if (cell instanceof BoolErrRecord flag) {
-      return flag.isError() ? error(flag.getErrorValue()) : bool(flag.getBooleanValue());
+      return StoredCell.of(
+          flag.isError() ? error(flag.getErrorValue()) : bool(flag.getBooleanValue()), format);
     } else if (cell instanceof FormulaRecord formula) {
       lastFormula = formula;
       return switch (formula.getCachedResultType()) {
-        case NUMERIC -> number(cell, formula.getValue());
-        case BOOLEAN -> bool(formula.getCachedBooleanValue());
-        case ERROR -> error(formula.getCachedErrorValue());
-        default -> Cell.EMPTY; // text follows in its own record
+        case NUMERIC -> StoredCell.of(formula.getValue(), format);
+        case BOOLEAN -> StoredCell.of(bool(formula.getCachedBooleanValue()), format);
+        case ERROR -> StoredCell.of(error(formula.getCachedErrorValue()), format);
+        default -> StoredCell.of("", format); // text follows in its own record
       };
     }
-    return Cell.EMPTY;
+    return StoredCell.of(List.of(), format);
   }
 
-  private Cell number(CellValueRecordInterface cell, double value) {
-    CellStyle style = style(cell.getXFIndex());
-    return numbers.format(value, style.formatId(), style.formatCode());
+  private static String bool(boolean value) {
+    return value ? "TRUE" : "FALSE";
   }
 
-  private static Cell bool(boolean value) {
-    return Cell.of(value ? "TRUE" : "FALSE");
+  private static String error(int code) {
+    return FormulaError.isValidCode(code) ? FormulaError.forInt(code).getString() : Cell.NO_RESULT;
   }
 
-  private static Cell error(int code) {
-    return Cell.of(
-        FormulaError.isValidCode(code) ? FormulaError.forInt(code).getString() : Cell.NO_RESULT);
+  private void add(CellValueRecordInterface at, StoredCell cell) {
+    add(at.getRow(), Short.toUnsignedInt(at.getColumn()), cell);
   }
 
-  private void add(CellValueRecordInterface at, Cell cell) {
-    add(at.getRow(), Short.toUnsignedInt(at.getColumn()), at.getXFIndex(), cell);
-  }
-
-  private void add(int rowIndex, int column, int styleIndex, Cell cell) {
+  private void add(int rowIndex, int column, StoredCell cell) {
     if (rowIndex != row) {
       endRow();
       row = rowIndex;
     }
-    CellStyle style = style(styleIndex);
-    tables.cell(column, cell.styled(style.fill(), style.struck()).concealedIf(style.concealed()));
+    grid.cell(column, cell);
   }
 
   private void endRow() {
-    tables.endRow(row + 1, hiddenRows.get(row));
-  }
-
-  private CellStyle style(int index) {
-    return index < 0 || index >= styles.size()
-        ? CellStyle.PLAIN
-        : styleCache.computeIfAbsent(index, unused -> style(styles.get(index)));
-  }
-
-  private CellStyle style(ExtendedFormatRecord style) {
-    int id = style.getFormatIndex();
-    String code = formats.getOrDefault(id, BuiltinFormats.getBuiltinFormat(id));
-    byte[] rgb =
-        style.getAdtlFillPattern() == 0 ? null : palette.getColor(style.getFillForeground());
-    int font = style.getFontIndex() - (style.getFontIndex() > 4 ? 1 : 0); // there is no font 4
-    return new CellStyle(
-        id,
-        code == null ? "" : code,
-        rgb == null ? "" : String.format(Locale.ROOT, "#%02X%02X%02X", rgb[0], rgb[1], rgb[2]),
-        font >= 0 && font < fonts.size() && fonts.get(font).isStruckout(),
-        font >= 0 && font < fonts.size() && isConcealed(fonts.get(font), style, rgb));
-  }
-
-  private boolean isConcealed(FontRecord font, ExtendedFormatRecord style, byte @Nullable [] fill) {
-    byte[] ink =
-        palette.getColor(font.getColorPaletteIndex()); // null for automatic, which is black
-    byte[] paper = style.getAdtlFillPattern() == 0 ? new byte[] {-1, -1, -1} : fill;
-    return Arrays.equals(ink == null ? new byte[3] : ink, paper);
+    grid.endRows(row, 1);
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.document.text;
 
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,10 +11,17 @@ import java.util.stream.Collectors;
  *
  * @param features what else the file has that a reader of the text may need to know about
  * @param enclosures the attachments of an email, whose text is not in the blocks
+ * @param body the blocks without those of headers, footers and notes
  */
-public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures)
+public record DocumentText(
+    List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures, List<Block> body)
     implements Serializable {
+  public DocumentText(List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures) {
+    this(blocks, features, enclosures, blocks);
+  }
+
   public DocumentText {
+    body = List.copyOf(body);
     blocks = List.copyOf(blocks);
     features = Set.copyOf(features);
     enclosures = List.copyOf(enclosures);
@@ -22,21 +30,80 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
   /** A heading, paragraph or table. Its only control characters are line feeds. */
   public sealed interface Block extends Serializable {
     String text();
+
+    /** Says how the text differs from what the file shows. A block may have remarks and no text. */
+    List<String> remarks();
   }
 
-  public record Heading(String text) implements Block {}
+  public record Heading(String text, List<String> remarks) implements Block {
+    public Heading(String text) {
+      this(text, List.of());
+    }
+  }
 
-  public record Paragraph(String text) implements Block {}
+  /**
+   * A paragraph. If every word is struck through, they are in {@code struck} and not in the text.
+   */
+  public record Paragraph(String text, String struck, List<String> remarks) implements Block {
+    public Paragraph(String text) {
+      this(text, "", List.of());
+    }
+  }
 
-  /** A table with at least one row. Rows may differ in length. */
-  public record Table(List<List<String>> rows) implements Block {
+  /**
+   * A cell, which may hold tables of its own.
+   *
+   * @param fill the background as #RRGGBB, or empty
+   * @param continued whether it is merged with the cell above
+   */
+  public record TableCell(List<Block> blocks, String fill, boolean continued)
+      implements Serializable {
+    public String text() {
+      return blocks.stream()
+          .map(block -> block.text().replace("\t", " | "))
+          .filter(text -> !text.isEmpty())
+          .collect(Collectors.joining("\n"));
+    }
+
+    public List<String> remarks() {
+      return blocks.stream().flatMap(block -> block.remarks().stream()).distinct().toList();
+    }
+  }
+
+  /** A table with all its cells, so that each value keeps its row and column. */
+  public record Table(List<List<TableCell>> cells) implements Block {
     public Table {
-      rows = rows.stream().map(List::copyOf).toList();
+      cells = cells.stream().map(List::copyOf).toList();
+    }
+
+    /** Returns the text of each row that has any, without the empty cells at its end. */
+    public List<List<String>> rows() {
+      List<List<String>> rows = new ArrayList<>();
+      for (List<TableCell> row : cells) {
+        List<String> texts = row.stream().map(TableCell::text).toList();
+        int end = texts.size();
+        while (end > 0 && texts.get(end - 1).isEmpty()) {
+          end--;
+        }
+        if (end > 0) {
+          rows.add(texts.subList(0, end));
+        }
+      }
+      return rows;
     }
 
     @Override
     public String text() {
-      return rows.stream().map(row -> String.join("\t", row)).collect(Collectors.joining("\n"));
+      return rows().stream().map(row -> String.join("\t", row)).collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public List<String> remarks() {
+      return cells.stream()
+          .flatMap(List::stream)
+          .flatMap(cell -> cell.remarks().stream())
+          .distinct()
+          .toList();
     }
   }
 
@@ -49,7 +116,9 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
     COMMENTS,
     /** Text under a black highlight, or in the colour of its cell, was replaced by a bar. */
     BLACKED_OUT,
-    /** Text that a shape overlaps, on a slide or in a header or footer, was left out. */
+    /** Text that is drawn, but cannot be made out, was left out. */
+    UNSEEN_TEXT,
+    /** Text that a shape may overlap was left out. */
     COVERED_TEXT,
     /** A shape lies in front of text that only a layout could identify, so show no block. */
     SHAPE_IN_FRONT,
@@ -71,6 +140,9 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
   public String plainText() {
     return has(Feature.SHAPE_IN_FRONT)
         ? ""
-        : blocks.stream().map(Block::text).collect(Collectors.joining("\n"));
+        : blocks.stream()
+            .map(Block::text)
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("\n"));
   }
 }

@@ -1,8 +1,7 @@
 package org.candour.document.text;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.candour.document.text.DocumentText.Feature;
+import org.candour.document.visible.HtmlStyles;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -13,40 +12,26 @@ import org.jsoup.select.NodeVisitor;
 /** Reads the HTML body of an email. Nothing that it links to is fetched. */
 final class HtmlText implements NodeVisitor {
 
-  private static final Pattern HIDING_STYLE =
-      Pattern.compile(
-          "(?i)display\\s*:\\s*none|visibility\\s*:\\s*hidden|mso-hide\\s*:\\s*all"
-              + "|opacity\\s*:\\s*0\\s*(;|$)|mso-highlight\\s*:\\s*black");
-
-  private static final Pattern CLASS_RULE = Pattern.compile("\\.([\\w-]{1,80})\\s*\\{([^{}]*)}");
-
   private final TextCollector text;
+  private final HtmlStyles styles;
 
-  private HtmlText(TextCollector text) {
+  private HtmlText(TextCollector text, HtmlStyles styles) {
+    this.styles = styles;
     this.text = text;
   }
 
   static void read(String html, TextCollector text) {
     Document page = Jsoup.parse(html);
-    for (Element sheet : page.select("style")) {
-      // rules for particular screens follow the general ones
-      Matcher rule = CLASS_RULE.matcher(sheet.data().split("@media", 2)[0]);
-      while (rule.find()) {
-        if (HIDING_STYLE.matcher(rule.group(2)).find()) {
-          page.body().getElementsByClass(rule.group(1)).forEach(Element::empty);
-        }
-      }
-    }
-    page.select("script, style, template, [hidden]").forEach(Element::empty);
-    page.getElementsByAttributeValueMatching("style", HIDING_STYLE).forEach(Element::empty);
-    page.body().traverse(new HtmlText(text));
+    HtmlStyles styles = HtmlStyles.in(page).orElseThrow(TextCollector.LimitReachedException::new);
+    page.select("script, style, template").forEach(Element::empty);
+    page.body().traverse(new HtmlText(text, styles));
     text.endParagraph(false);
   }
 
   @Override
   public void head(Node node, int depth) {
-    if (node instanceof TextNode words) {
-      text.append(words.text());
+    if (node instanceof TextNode words && words.parent() != null) {
+      text.append(words.text(), styles.of(words.parent()));
     } else if (node instanceof Element element) {
       switch (element.normalName()) {
         case "br" -> text.append("\n");

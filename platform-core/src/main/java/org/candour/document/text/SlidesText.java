@@ -15,10 +15,13 @@ import org.apache.poi.sl.usermodel.PaintStyle;
 import org.apache.poi.sl.usermodel.PictureShape;
 import org.apache.poi.sl.usermodel.PlaceableShape;
 import org.apache.poi.sl.usermodel.Shape;
+import org.apache.poi.sl.usermodel.Sheet;
 import org.apache.poi.sl.usermodel.Slide;
 import org.apache.poi.sl.usermodel.SlideShow;
 import org.apache.poi.sl.usermodel.TableCell;
 import org.apache.poi.sl.usermodel.TableShape;
+import org.apache.poi.sl.usermodel.TextParagraph;
+import org.apache.poi.sl.usermodel.TextRun;
 import org.apache.poi.sl.usermodel.TextShape;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xslf.usermodel.XSLFShape;
@@ -66,14 +69,17 @@ final class SlidesText {
             place(shape, new AffineTransform(), shapes);
           }
         }
+        List<Placed> behind = masterShapes(slide);
+        int background = SlideColours.background(slide);
         for (int i = 0; i < shapes.size(); i++) {
           Placed shape = shapes.get(i);
           if (hasText(shape.shape()) && shapes.stream().skip(i + 1L).anyMatch(shape::isUnder)) {
             text.note(Feature.COVERED_TEXT);
             text.paragraph(TextCollector.BAR);
           } else {
-            read(shape.shape(), text);
+            read(shape.shape(), paper(shape, behind, background), text);
           }
+          behind.add(shape);
         }
       }
     }
@@ -125,19 +131,60 @@ final class SlidesText {
     return at == null || at.isEmpty() || at.intersects(0, 0, slide.getWidth(), slide.getHeight());
   }
 
-  private static void read(Shape<?, ?> shape, TextCollector text) {
+  private static List<Placed> masterShapes(Sheet<?, ?> sheet) {
+    Sheet<?, ?> master = sheet.getMasterSheet();
+    if (master == null) {
+      return new ArrayList<>();
+    }
+    List<Placed> shapes = masterShapes(master);
+    for (Shape<?, ?> shape : master.getShapes()) {
+      if (!(shape instanceof TextShape<?, ?> box && box.isPlaceholder())) {
+        place(shape, new AffineTransform(), shapes);
+      }
+    }
+    return shapes;
+  }
+
+  /** Returns the colour behind the middle of a shape. */
+  private static int paper(Placed shape, List<Placed> behind, int background) {
+    int paper = background;
+    for (Placed earlier : behind) {
+      if (earlier.opaque()
+          && earlier.bounds().contains(shape.bounds().getCenterX(), shape.bounds().getCenterY())) {
+        paper = SlideColours.fill(earlier.shape(), paper);
+      }
+    }
+    return paper;
+  }
+
+  private static void readText(TextShape<?, ?> box, int behind, TextCollector text) {
+    int paper =
+        box instanceof TableCell<?, ?> || isFilled(box) ? SlideColours.fill(box, behind) : behind;
+    for (TextParagraph<?, ?, ?> paragraph : box.getTextParagraphs()) {
+      for (TextRun run : paragraph.getTextRuns()) {
+        text.append(
+            Objects.requireNonNullElse(run.getRawText(), ""), SlideColours.appearance(run, paper));
+      }
+      text.endParagraph(false);
+    }
+  }
+
+  private static void read(Shape<?, ?> shape, int paper, TextCollector text) {
     if (shape instanceof TableShape<?, ?> table) {
       text.startTable();
       for (int row = 0; row < table.getNumberOfRows(); row++) {
         for (int column = 0; column < table.getNumberOfColumns(); column++) {
           TableCell<?, ?> cell = table.getCell(row, column);
-          text.cell(cell == null || cell.getText() == null ? "" : cell.getText());
+          if (cell != null) {
+            readText(cell, paper, text);
+          }
+          text.endCell();
         }
         text.endRow();
       }
       text.endTable();
     } else if (shape instanceof TextShape<?, ?> box && box.getText() != null) {
-      text.paragraph(box.getText());
+      readText(box, paper, text);
     } else if (shape instanceof PictureShape<?, ?>) {
       text.note(Feature.PICTURES);
     }

@@ -10,14 +10,13 @@ import org.candour.document.ControlCharacters;
 import org.candour.document.text.DocumentText.Block;
 import org.candour.document.text.DocumentText.Enclosure;
 import org.candour.document.text.DocumentText.Feature;
+import org.candour.document.visible.Appearance;
+import org.candour.document.visible.VisibleText;
 
-/**
- * Builds a {@link DocumentText} from a reader's events, and stops the reader at the limits. A table
- * inside a table becomes lines of the outer cell.
- */
+/** Builds a {@link DocumentText} from a reader's events, and stops the reader at the limits. */
 final class TextCollector {
   /** Stands for text under a black highlight. */
-  static final String BAR = "\u2588\u2588\u2588\u2588";
+  static final String BAR = VisibleText.BAR;
 
   /** What a cell counts for, so that empty cells are bounded too. */
   private static final int CELL_COST = 4;
@@ -26,9 +25,11 @@ final class TextCollector {
   private final Set<Feature> features = EnumSet.noneOf(Feature.class);
   private final List<Enclosure> enclosures = new ArrayList<>();
   private final Deque<OpenTable> tables = new ArrayDeque<>();
-  private final StringBuilder line = new StringBuilder();
+  private VisibleText line = new VisibleText();
   private final long deadline;
   private int charactersLeft;
+  private int bodyStart;
+  private int bodyEnd = Integer.MAX_VALUE;
 
   /** Unwinds a reader when a limit on time or size is reached. */
   static final class LimitReachedException extends RuntimeException {
@@ -36,9 +37,10 @@ final class TextCollector {
   }
 
   private static final class OpenTable {
-    final List<List<String>> rows = new ArrayList<>();
-    final List<String> row = new ArrayList<>();
-    final List<String> cellLines = new ArrayList<>();
+    final List<List<DocumentText.TableCell>> rows = new ArrayList<>();
+    final List<DocumentText.TableCell> row = new ArrayList<>();
+    final List<Block> cell = new ArrayList<>();
+    final SpannedColumns columns = new SpannedColumns();
   }
 
   TextCollector(TextExtractor.Limits limits) {
@@ -50,21 +52,41 @@ final class TextCollector {
     features.add(feature);
   }
 
+  /** Marks the blocks so far as headers. */
+  void startBody() {
+    bodyStart = blocks.size();
+  }
+
+  /** Marks the blocks that follow as notes and footers. */
+  void endBody() {
+    bodyEnd = blocks.size();
+  }
+
   void enclose(Enclosure enclosure) {
     enclosures.add(enclosure);
   }
 
   /** Adds text to the current paragraph. */
   void append(String text) {
-    line.append(text, 0, Math.min(text.length(), Math.max(0, charactersLeft)));
+    append(text, Appearance.PLAIN);
+  }
+
+  void append(String text, Appearance look) {
+    if (!look.hidden() && !look.isLegible() && !text.isBlank()) {
+      note(Feature.UNSEEN_TEXT);
+    }
+    line.append(text.substring(0, Math.min(text.length(), Math.max(0, charactersLeft))), look);
     spend(text.length());
   }
 
-  void appendBar() {
-    note(Feature.BLACKED_OUT);
-    if (line.isEmpty() || line.charAt(line.length() - 1) != BAR.charAt(0)) {
-      append(BAR);
-    }
+  /** Adds a remark to the current paragraph. */
+  void remark(String sentence) {
+    line.remark(sentence);
+  }
+
+  /** Stops a reader that is taking too long, even if it finds no text. */
+  void checkTime() {
+    spend(0);
   }
 
   private void spend(int characters) {
@@ -85,16 +107,25 @@ final class TextCollector {
   }
 
   void endParagraph(boolean heading) {
-    String text = ControlCharacters.toWhitespace(line.toString()).replace('\t', ' ').strip();
-    line.setLength(0);
-    if (text.isEmpty()) {
-      return;
+    VisibleText ended = line;
+    line = new VisibleText();
+    String text = clean(ended.text());
+    if (text.contains(BAR)) {
+      note(Feature.BLACKED_OUT);
     }
-    if (tables.isEmpty()) {
-      blocks.add(heading ? new DocumentText.Heading(text) : new DocumentText.Paragraph(text));
-    } else {
-      tables.element().cellLines.add(text);
+    if (heading && !text.isEmpty()) {
+      add(new DocumentText.Heading(text, ended.remarks()));
+    } else if (!text.isEmpty() || !ended.remarks().isEmpty()) {
+      add(new DocumentText.Paragraph(text, clean(ended.whollyStruck()), ended.remarks()));
     }
+  }
+
+  private static String clean(String text) {
+    return ControlCharacters.toWhitespace(text).replace('\t', ' ').strip();
+  }
+
+  private void add(Block block) {
+    (inTable() ? tables.element().cell : blocks).add(block);
   }
 
   boolean inTable() {
@@ -112,30 +143,34 @@ final class TextCollector {
   }
 
   void endCell() {
-    closeCell();
+    endCell("", false);
+  }
+
+  void endCell(String fill, boolean continued) {
+    closeCell(fill, continued);
     spend(CELL_COST);
   }
 
-  private void closeCell() {
+  /** Widens the cell that has just ended by one column. */
+  void spanColumn() {
+    OpenTable table = tables.element();
+    table.row.add(table.columns.span(table.rows.size(), table.row.size()));
+    spend(CELL_COST);
+  }
+
+  private void closeCell(String fill, boolean continued) {
     endParagraph(false);
     if (inTable()) {
       OpenTable table = tables.element();
-      table.row.add(String.join("\n", table.cellLines));
-      table.cellLines.clear();
+      table.row.add(new DocumentText.TableCell(List.copyOf(table.cell), fill, continued));
+      table.cell.clear();
     }
   }
 
-  /** Ends a row, dropping the empty cells at its end. An empty row is dropped. */
   void endRow() {
-    if (inTable()) {
-      List<String> row = tables.element().row;
-      while (!row.isEmpty() && row.get(row.size() - 1).isEmpty()) {
-        row.remove(row.size() - 1);
-      }
-      if (!row.isEmpty()) {
-        tables.element().rows.add(List.copyOf(row));
-      }
-      row.clear();
+    if (inTable() && !tables.element().row.isEmpty()) {
+      tables.element().rows.add(List.copyOf(tables.element().row));
+      tables.element().row.clear();
     }
   }
 
@@ -143,13 +178,15 @@ final class TextCollector {
     if (!inTable()) {
       return;
     }
-    closeCell();
+    endParagraph(false);
+    if (!tables.element().cell.isEmpty()) {
+      closeCell("", false);
+    }
     endRow();
-    List<List<String>> rows = tables.pop().rows;
-    if (inTable()) {
-      rows.forEach(row -> tables.element().cellLines.add(String.join(" | ", row)));
-    } else if (!rows.isEmpty()) {
-      blocks.add(new DocumentText.Table(rows));
+    OpenTable table = tables.pop();
+    List<List<DocumentText.TableCell>> rows = table.columns.joined(table.rows);
+    if (rows.stream().flatMap(List::stream).anyMatch(cell -> !cell.blocks().isEmpty())) {
+      add(new DocumentText.Table(rows));
     }
   }
 
@@ -158,6 +195,7 @@ final class TextCollector {
       endTable();
     }
     endParagraph(false);
-    return new DocumentText(blocks, features, enclosures);
+    return new DocumentText(
+        blocks, features, enclosures, blocks.subList(bodyStart, Math.min(bodyEnd, blocks.size())));
   }
 }

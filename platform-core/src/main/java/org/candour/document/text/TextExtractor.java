@@ -64,7 +64,8 @@ public final class TextExtractor {
       case DOCX -> DocxText.read(ZipContainer.of(file), text);
       case DOC -> DocText.read(file, text);
       case RTF -> RtfText.read(file, text);
-      case ODT, ODP -> OpenDocumentText.read(ZipContainer.of(file), text);
+      case ODT, ODP ->
+          OpenDocumentText.read(ZipContainer.of(file), format == DocumentFormat.ODP, text);
       case XLSX, XLS, ODS -> WorkbookText.read(file, text);
       case PPTX -> SlidesText.readPptx(ZipContainer.of(file), text);
       case PPT -> SlidesText.readPpt(file, text);

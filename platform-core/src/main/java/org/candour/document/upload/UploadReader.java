@@ -16,6 +16,7 @@ import org.candour.document.table.TableFile;
 import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.document.text.DocumentText;
+import org.candour.document.text.FileTables;
 import org.candour.document.text.TextExtractor;
 import org.candour.document.worker.FileContent;
 import org.candour.document.worker.FileTask;
@@ -83,7 +84,7 @@ public record UploadReader(String partnership) {
         content -> {
           DocumentText text =
               TextExtractor.extract(content, mediaType, TextExtractor.Limits.DEFAULT);
-          return new DocumentText(text.blocks(), text.features(), List.of());
+          return new DocumentText(text.blocks(), text.features(), List.of(), text.body());
         });
   }
 
@@ -103,7 +104,7 @@ public record UploadReader(String partnership) {
 
   public TableFile tables(byte[] file) throws UnreadableTableException {
     try {
-      return this.<TableFile, UnreadableTableException>run(FileContent.of(file), TableReader::read);
+      return this.<TableFile, UnreadableTableException>run(FileContent.of(file), FileTables::read);
     } catch (UnreadableFileException e) {
       throw e.reason() == Reason.DAMAGED ? TableReader.damaged() : TableReader.tooLarge();
     } catch (IOException e) {

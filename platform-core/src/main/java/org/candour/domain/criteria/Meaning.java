@@ -25,6 +25,7 @@ public enum Meaning {
   PROCEEDINGS("parallel proceedings", Shape.ANY),
   INVOLVEMENT("involvement of the agency", Shape.TEXT),
   REASONS("reasons for the decision", Shape.TEXT),
+  RECOMMENDATIONS("recommendations of the review", Shape.TEXT),
   FAMILY("family and household", Shape.LIST),
   RELATIONSHIP("relationship to the subject", Shape.TEXT),
   LIVING("whether a relative is living", Shape.TEXT),

@@ -1,7 +1,9 @@
 package org.candour.domain.form;
 
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Helpers for text that users type or paste from documents and spreadsheets. */
 public final class TextInput {
@@ -20,6 +22,13 @@ public final class TextInput {
     StringBuilder result = new StringBuilder(text.length());
     text.replace("\r\n", "\n").chars().forEach(c -> result.append(replacement((char) c)));
     return Normalizer.normalize(result, Normalizer.Form.NFC);
+  }
+
+  /** Like {@link #multiline}, but tabs are kept, since they may separate a table's cells. */
+  public static String tabulated(String text) {
+    return Arrays.stream(text.split("\t", -1))
+        .map(TextInput::multiline)
+        .collect(Collectors.joining("\t"));
   }
 
   private static String replacement(char c) {

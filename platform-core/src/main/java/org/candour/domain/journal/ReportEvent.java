@@ -3,7 +3,9 @@ package org.candour.domain.journal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
@@ -25,6 +27,27 @@ public sealed interface ReportEvent extends JournalEvent {
      * Followed by a question's id, the key for its answer. An entry holds only those that changed.
      */
     public static final String ANSWER = "report-answer-";
+
+    /**
+     * Followed by a number from 1, the key for a recommendation. An entry with any replaces the
+     * whole list, and a nil first one empties it.
+     */
+    public static final String RECOMMENDATION = "report-recommendation-";
+
+    public static final int MOST_RECOMMENDATIONS = 20;
+
+    /** Returns the list that this entry saves; empty if it leaves the list as it was. */
+    public Optional<List<Value>> savedRecommendations() {
+      List<Value> listed =
+          Stream.iterate(1, number -> number + 1)
+              .map(number -> answers.get(RECOMMENDATION + number))
+              .takeWhile(Objects::nonNull)
+              .map(Value::open)
+              .toList();
+      return listed.isEmpty()
+          ? Optional.empty()
+          : Optional.of(listed.stream().filter(item -> !(item instanceof Value.Nil)).toList());
+    }
 
     /** Returns the id of the question whose answer is stored under a key, if it is such a key. */
     public static Optional<String> questionOf(String key) {

@@ -120,4 +120,12 @@ public record ReportTemplate(
         || decisions.contains(step)
         || decisions.stream().noneMatch(decision -> type.precedes(decision, step));
   }
+
+  /** Whether a section holds the report's recommendations: the first that shows its actions. */
+  public boolean listsRecommendations(Section section) {
+    return sections.stream()
+        .filter(other -> other.shows().contains(Listing.ACTIONS))
+        .findFirst()
+        .equals(Optional.of(section));
+  }
 }

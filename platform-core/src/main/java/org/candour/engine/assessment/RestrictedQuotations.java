@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -221,7 +222,7 @@ final class RestrictedQuotations {
                 RestrictedWords.replace(
                     text.text(),
                     quotationsIn(text).stream().map(text::spanOf).toList(),
-                    passage -> RestrictedWords.MARKER))
+                    passage -> Markup.mask(passage, RestrictedWords.MARKER)))
         .forEach(answers::replace);
     return entry.withEvent(entry.event().withAnswers(answers));
   }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.engine.matching.ApparentText;
 import org.candour.engine.matching.WordIndex;
 import org.candour.engine.matching.WordIndex.Span;
@@ -137,7 +138,7 @@ public record RestrictedWords(Set<String> sentences) {
 
   /** Returns the text with the {@link #MARKER} in place of each restricted passage. */
   public String withholdFrom(String text) {
-    return replaceIn(text, passage -> MARKER);
+    return replaceIn(text, passage -> Markup.mask(passage, MARKER));
   }
 
   /** Returns the text with one label after each restricted passage. */

@@ -122,9 +122,11 @@ public final class ReportTextChecks {
 
   private boolean hasSavedWords(ReportTemplate.Section section) {
     return Stream.concat(
-            status.savedText(section.id()).stream(),
-            section.answers().stream().map(status.answers()::get))
-        .anyMatch(Value.Text.class::isInstance);
+                status.savedText(section.id()).stream(),
+                section.answers().stream().map(status.answers()::get))
+            .anyMatch(Value.Text.class::isInstance)
+        || (!status.recommendations().isEmpty()
+            && review.type().report().orElseThrow().listsRecommendations(section));
   }
 
   private Optional<Long> lastChecked(String section, boolean copied) {

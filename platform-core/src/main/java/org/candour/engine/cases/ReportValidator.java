@@ -125,6 +125,17 @@ record ReportValidator(
       result.addViolation(Reason.input("section", "This report has no such section."));
       return;
     }
+    if (saved.savedRecommendations().isPresent()
+        && !content.template().listsRecommendations(section.get())) {
+      result.addViolation(
+          Reason.input("recommendations", "This section does not list the recommendations."));
+    }
+    int most = ReportEvent.ReportSectionSaved.MOST_RECOMMENDATIONS;
+    if (saved.savedRecommendations().orElse(List.of()).size() > most) {
+      result.addViolation(
+          Reason.input(
+              "recommendations", "A report can have no more than " + most + " recommendations."));
+    }
     List<String> asked =
         content.questions(section.get()).stream().map(question -> question.field().id()).toList();
     for (String key : saved.answers().keySet()) {

@@ -20,6 +20,12 @@ public final class ApparentText {
   private static final Pattern SPACED_OUT =
       Pattern.compile("(?<!\\p{L})\\p{L}(?: \\p{L}(?!\\p{L})){2,}+");
 
+  /**
+   * Markdown does not print this backslash. One before a bar is kept, since it holds a cell
+   * together.
+   */
+  private static final Pattern ESCAPE = Pattern.compile("\\\\[\\p{Punct}&&[^|]]");
+
   private final StringBuilder text = new StringBuilder();
   private final List<Integer> origins = new ArrayList<>();
 
@@ -41,6 +47,9 @@ public final class ApparentText {
     int character = stored.codePointAt(at);
     if (Character.isWhitespace(character)) {
       return " ";
+    }
+    if (character == '\\' && ESCAPE.matcher(stored).region(at, stored.length()).lookingAt()) {
+      return "";
     }
     if (character < 128) {
       return Character.toString(character);

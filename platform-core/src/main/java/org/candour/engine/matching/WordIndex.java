@@ -53,7 +53,10 @@ public final class WordIndex {
         position = end;
         attached = true;
       } else {
-        attached &= isApostrophe(character) || Character.getType(character) == Character.FORMAT;
+        attached &=
+            isApostrophe(character)
+                || character == '*'
+                || Character.getType(character) == Character.FORMAT;
         position += Character.charCount(character);
       }
     }

@@ -17,8 +17,8 @@ import org.candour.domain.tenancy.PersonId;
  */
 public record ContactDetails(Optional<String> telephone, Optional<CoverPeriod> cover) {
   private static final Pattern NUMBER =
-      Pattern.compile("\\+?[0-9() ./-]{5,30}((ext|x|extension)\\.? ?[0-9]{1,8})?");
-  private static final int DIGITS = 5;
+      Pattern.compile("(?:[+() ./-]*[0-9]){3}[\\p{L}0-9+() .,:;#/-]*");
+  private static final int MAX_NUMBER_LENGTH = 60;
 
   static ContactDetails of(Map<String, Value> answers) {
     return new ContactDetails(
@@ -45,9 +45,8 @@ public record ContactDetails(Optional<String> telephone, Optional<CoverPeriod> c
     return Optional.ofNullable(answers.get(id)).flatMap(Value::moment).map(when -> when.day());
   }
 
-  /** Returns whether the text is a plausible telephone number. */
+  /** Returns whether the text starts with a number to dial, as "101 ext 4432" does. */
   public static boolean isTelephoneNumber(String text) {
-    return NUMBER.matcher(text).matches()
-        && text.chars().filter(Character::isDigit).count() >= DIGITS;
+    return text.length() <= MAX_NUMBER_LENGTH && NUMBER.matcher(text).matches();
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Prefill;
@@ -85,7 +86,16 @@ public record ReportContent(
   }
 
   public List<PathwayQuestion> unanswered(ReportTemplate.Section section) {
-    return questions(section).stream().filter(question -> answer(question).isEmpty()).toList();
+    return questions(section).stream()
+        .filter(question -> answer(question).isEmpty())
+        .filter(question -> !isListed(section, question) || recommendations(section).isEmpty())
+        .toList();
+  }
+
+  /** Whether the section's list of recommendations answers a question. */
+  public boolean isListed(ReportTemplate.Section section, PathwayQuestion question) {
+    return question.field().meaning() == Meaning.RECOMMENDATIONS
+        && template.listsRecommendations(section);
   }
 
   /** Whether sign-off needs its answer. A reason for having none can be given as the answer. */
@@ -93,8 +103,13 @@ public record ReportContent(
     return question.rule().filter(rule -> rule.level().compareTo(Enforcement.WARN) < 0).isPresent();
   }
 
+  public List<Value> recommendations(ReportTemplate.Section section) {
+    return template.listsRecommendations(section) ? status.recommendations() : List.of();
+  }
+
   private boolean hasAnswer(ReportTemplate.Section section) {
-    return questions(section).stream().anyMatch(question -> answer(question).isPresent());
+    return !recommendations(section).isEmpty()
+        || questions(section).stream().anyMatch(question -> answer(question).isPresent());
   }
 
   private Stream<PathwayQuestion> leftToReport(StepStatus step) {

@@ -27,6 +27,7 @@ import org.candour.engine.assessment.StepStatus;
 public record ReportStatus(
     Map<String, JournalEntry> edits,
     Map<String, Value> answers,
+    List<Value> recommendations,
     Optional<JournalEntry> submission,
     Optional<JournalEntry> response,
     Optional<PersonId> submittedBy,
@@ -53,6 +54,7 @@ public record ReportStatus(
     Optional<JournalEntry> response = Optional.empty();
     Optional<PersonId> submittedBy = Optional.empty();
     Optional<JournalEntry> redirection = Optional.empty();
+    List<Value> recommendations = List.of();
     boolean everSigned = false;
     for (JournalEntry entry : journal) {
       if (!(entry.event() instanceof ReportEvent event) || !event.review().equals(review)) {
@@ -60,6 +62,7 @@ public record ReportStatus(
       }
       if (event instanceof ReportEvent.ReportSectionSaved saved) {
         edits.put(saved.section(), entry);
+        recommendations = saved.savedRecommendations().orElse(recommendations);
         saved
             .answers()
             .forEach(
@@ -87,7 +90,14 @@ public record ReportStatus(
     }
     boolean signed = response.filter(entry -> !requestsChanges(entry)).isPresent();
     return new ReportStatus(
-        edits, answers, submission, response, submittedBy, everSigned && !signed, redirection);
+        edits,
+        answers,
+        recommendations,
+        submission,
+        response,
+        submittedBy,
+        everSigned && !signed,
+        redirection);
   }
 
   /** Whether it was redirected from its usual signer, and then signed off. */

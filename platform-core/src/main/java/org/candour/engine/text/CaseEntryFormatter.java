@@ -10,6 +10,7 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Markup;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
@@ -163,7 +164,11 @@ public record CaseEntryFormatter(
   private List<FormattedAnswer> answers(JournalEntry entry) {
     Map<String, Value> values = entry.event().answers();
     return fields(entry).stream()
-        .map(field -> FormattedAnswer.of(field, values.getOrDefault(field.id(), new Value.Nil())))
+        .map(
+            field ->
+                FormattedAnswer.of(
+                    field,
+                    Markup.readable(values.getOrDefault(field.id(), new Value.Nil()), values)))
         .toList();
   }
 
@@ -201,7 +206,8 @@ public record CaseEntryFormatter(
         .filter(f -> fields.stream().noneMatch(known -> known.id().equals(f.id())))
         .forEach(fields::add);
     values.keySet().stream()
-        // the withdrawal marker is not an answer
+        // neither a format nor the withdrawal marker is an answer
+        .filter(id -> !id.equals(Markup.FORMAT))
         .filter(id -> !id.equals(CorrectionEvent.Corrected.WITHDRAWN))
         // the entry's text names the proposed outcome
         .filter(id -> !id.equals(Disagreement.PROPOSED) || Disagreement.in(entry.event()).isEmpty())

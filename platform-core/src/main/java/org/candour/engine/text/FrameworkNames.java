@@ -55,8 +55,9 @@ public final class FrameworkNames {
 
   /** Returns the label of a built-in answer that no framework defines. */
   static String builtInLabel(String id) {
-    if (id.startsWith(ScrutinyAuditEvent.RECOMMENDATION)) {
-      return "Recommendation " + id.substring(ScrutinyAuditEvent.RECOMMENDATION.length());
+    if (id.startsWith(ScrutinyAuditEvent.RECOMMENDATION)
+        || id.startsWith(ReportEvent.ReportSectionSaved.RECOMMENDATION)) {
+      return "Recommendation " + id.substring(id.lastIndexOf('-') + 1);
     }
     if (id.startsWith(ReportEvent.ReportFiguresFrozen.QUOTATION)) {
       return "Text quoted in a table";

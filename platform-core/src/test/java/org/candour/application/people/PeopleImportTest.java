@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
@@ -16,6 +18,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.TableImport;
@@ -23,6 +26,9 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.messaging.mail.MailFailure;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.document.table.Cell;
+import org.candour.document.table.Row;
+import org.candour.document.table.Sheet;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
@@ -35,6 +41,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.people.Roster;
+import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -76,7 +83,8 @@ class PeopleImportTest {
     }
 
     ImportResult save(String rows) throws UnreadableTableException {
-      return done(importer(true).confirm(table(rows), ImportChoices.NONE));
+      return done(
+          importer(true).confirm(table(rows), ImportChoices.NONE.with(ImportOption.NO_LEAVERS)));
     }
 
     Roster roster() {
@@ -229,5 +237,185 @@ class PeopleImportTest {
 
     assertThat(mail.address()).isEqualTo("bo@x.org");
     assertThat(later.next(db.here())).isEmpty();
+  }
+
+  private static Row row(int number, Cell name, String rest) {
+    return new Row(
+        number,
+        Stream.concat(Stream.of(name), Stream.of(rest.split(",", -1)).map(Cell::of)).toList(),
+        false,
+        List.of());
+  }
+
+  private static Sheet sheet(String name, Row... rows) {
+    return new Sheet(
+        name,
+        false,
+        Stream.concat(Stream.of(row(1, Cell.of("Name"), "Email,Agency")), Stream.of(rows)).toList(),
+        Set.of(),
+        false,
+        List.of());
+  }
+
+  /** Lists Bo and Cy with one more column. */
+  private static TableFile pair(String heading, String bo, String cy)
+      throws UnreadableTableException {
+    return TableReader.read(
+        "Name,Email,Agency,%s\nBo,bo@x.org,icb,%s\nCy,cy@x.org,icb,%s"
+            .formatted(heading, bo, cy)
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void takes_only_those_who_are_known_to_be_current(TestStore db) throws Exception {
+    TableImport importer = Unit.on(db).importer(true);
+    for (TableFile file :
+        List.of(
+            pair("Left?", "No", "Yes"),
+            pair("Current", "Yes", "No"),
+            pair("Current", "Yes", "Yes?"),
+            pair("Status", "Current", "Left"),
+            pair("Status", "Current", "Seconded"),
+            pair("Status", "Current", ""),
+            pair("Last day", "", "Gone"),
+            pair("Last day", "", "#REF!"))) {
+      ImportPreview<?> preview = importer.preview(file, ImportChoices.NONE);
+      assertThat(preview.taken())
+          .as("%s", file)
+          .extracting(row -> row.cells().get(0))
+          .containsExactly("Bo");
+      assertThat(preview.canSave()).isTrue();
+    }
+  }
+
+  @Test
+  void remembers_what_yes_means_only_under_the_same_heading(TestStore db) throws Exception {
+    Unit unit = Unit.on(db);
+    ImportChoices matched =
+        new ImportChoices(
+            Map.of(),
+            Map.of(new ImportChoices.ColumnText("status", "Active: Yes"), "current"),
+            Set.of());
+    assertThat(done(unit.importer(true).confirm(pair("Active", "Yes", "No"), matched)).links())
+        .hasSize(1);
+    assertThat(unit.importer(true).preview(pair("Left?", "", "Yes"), ImportChoices.NONE).taken())
+        .isEmpty();
+    assertThat(unit.importer(true).preview(pair("Active", "", "Yes"), ImportChoices.NONE).taken())
+        .hasSize(1);
+  }
+
+  @Test
+  void invites_no_one_until_told_that_what_it_did_not_understand_marks_no_leaver(TestStore db)
+      throws Exception {
+    TableImport importer = Unit.on(db).importer(true);
+    Cell remarked = new Cell("Di", "", "", false, false, false, List.of("A comment is not read."));
+    TableFile file =
+        new TableFile(
+            List.of(
+                sheet(
+                    "People",
+                    row(2, new Cell("Bo", "", "#FF0000", false, false), "bo@x.org,icb"),
+                    row(3, new Cell("Cy", "", "", true, false), "cy@x.org,icb"),
+                    row(4, Cell.of("Former members"), ""),
+                    row(5, remarked, "di@x.org,icb,gone")),
+                sheet("Leavers", row(2, Cell.of("Ed"), "ed@x.org,icb"))),
+            0,
+            List.of());
+    ImportResult unanswered = done(importer.confirm(file, ImportChoices.NONE));
+    assertThat(unanswered.saved()).isFalse();
+    assertThat(unanswered.preview().leaverSigns().toString())
+        .contains(
+            "“Leavers”",
+            "Column D",
+            "Row 2: red",
+            "Row 3: partly struck",
+            "Row 4: “Former members”",
+            "Row 5");
+    assertThat(unanswered.preview().guesses())
+        .contains(new ImportPreview.RowMessage("People", 5, "Column A: A comment is not read."));
+    assertThat(
+            done(importer.confirm(file, ImportChoices.NONE.with(ImportOption.NO_LEAVERS))).links())
+        .hasSize(4);
+  }
+
+  @Test
+  void takes_a_police_extension_and_loses_only_a_bad_number(TestStore db) throws Exception {
+    ImportResult result =
+        done(
+            Unit.on(db)
+                .importer(true)
+                .confirm(pair("Telephone", "101 ext 4432", "ask Bo"), ImportChoices.NONE));
+    assertThat(result.links()).hasSize(2);
+    assertThat(result.preview().guesses())
+        .singleElement()
+        .asString()
+        .contains("“ask Bo”", "Only this cell");
+  }
+
+  private static TableFile listWith(String heading, String text) throws UnreadableTableException {
+    return TableReader.read(
+        ("Name|Email|Agency|Roles|Interest|" + heading + "\n" + BO.strip() + "|" + text)
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void admits_only_those_known_to_be_current_for_a_released_client(TestStore db) throws Exception {
+    TableImport importer = Unit.on(db).importer(true);
+    for (String example :
+        List.of(
+            "Status:Active:1",
+            "Active:Yes:1",
+            "Status::1",
+            "Last day:n/a:1",
+            "Left?:Yes:0",
+            "Last day:Yes:0",
+            "Status:Gone:0",
+            "Status:Retired:0")) {
+      String[] parts = example.split(":", -1);
+      assertThat(
+              importer
+                  .preview(
+                      listWith(parts[0], parts[1]), ImportChoices.NONE.under(Strictness.STRICT))
+                  .taken())
+          .as(example)
+          .hasSize(Integer.parseInt(parts[2]));
+    }
+  }
+
+  @Test
+  void asks_about_a_status_and_leavers_in_one_preview(TestStore db) throws Exception {
+    TableImport importer = Unit.on(db).importer(true);
+    TableFile file = listWith("Status|Desk", "Active|North");
+    ImportPreview<?> first = importer.preview(file, ImportChoices.NONE);
+    ImportPreview<?> matched =
+        importer.preview(
+            file,
+            new ImportChoices(
+                Map.of(),
+                Map.of(new ImportChoices.ColumnText("status", "Status: Active"), "current"),
+                Set.of()));
+    assertThat(first.asksAboutLeavers()).isTrue();
+    assertThat(matched.taken()).hasSize(1);
+    assertThat(matched.hasNewsSince(first))
+        .as("%s %s", matched.values(), matched.guesses())
+        .isFalse();
+  }
+
+  @Test
+  void asks_about_a_note_beside_a_name(TestStore db) throws Exception {
+    TableFile file =
+        new TableFile(
+            List.of(
+                sheet(
+                    "People",
+                    row(2, Cell.of("Ann Old (gone)"), "a@x.org,icb"),
+                    row(3, Cell.of("Sue Pike - Finished"), "b@x.org,icb"),
+                    row(4, Cell.of("Di Lee LEFT"), "c@x.org,icb"),
+                    row(5, Cell.of("Dr. Zoë O’Dea-Hart"), "d@x.org,icb"))),
+            0,
+            List.of());
+    assertThat(Unit.on(db).importer(true).preview(file, ImportChoices.NONE).leaverSigns())
+        .extracting(sign -> sign.substring(0, 5))
+        .containsExactly("Row 2", "Row 3", "Row 4");
   }
 }

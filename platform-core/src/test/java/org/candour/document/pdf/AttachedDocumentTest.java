@@ -180,7 +180,7 @@ class AttachedDocumentTest {
             attached(SampleFiles.slideWithShape(new XMLSlideShow())));
 
     assertThat(pack.places).allMatch(place -> place.remarks().contains(Remark.COVERED_TEXT));
-    assertThat(pack.text()).contains("save it as a PDF", "Home visit").doesNotContain(SECRET);
+    assertThat(pack.text()).contains("may cover is left out", "Home visit").doesNotContain(SECRET);
   }
 
   @Test

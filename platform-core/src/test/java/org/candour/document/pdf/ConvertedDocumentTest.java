@@ -18,6 +18,7 @@ import org.candour.document.convert.OfficeConverter;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.text.SampleFiles;
 import org.candour.document.text.TextExtractor;
+import org.candour.document.visible.VisibleText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,12 +30,26 @@ class ConvertedDocumentTest {
 
   @Test
   void a_word_file_is_printed_with_its_layout_and_without_what_it_hides() throws IOException {
-    PrintedFile pack = PrintedFile.of(CONVERTER, attached(SampleFiles.wordReturn()));
+    PrintedFile pack =
+        PrintedFile.of(
+            CONVERTER,
+            attached(
+                SampleFiles.docx(
+                    "<w:p>"
+                        + SampleFiles.run("", "Seen")
+                        + SampleFiles.run("<w:vanish/>", SECRET)
+                        + "<w:del w:id='1' w:author='A'><w:r><w:delText>"
+                        + SECRET
+                        + "</w:delText></w:r></w:del>"
+                        + "<w:r><w:object><o:OLEObject xmlns:o='urn:schemas-microsoft-com:office:office' Type='Embed'/></w:object></w:r></w:p>")),
+            attached(SampleFiles.wordReturn()));
 
     assertThat(pack.place().pages()).isEqualTo(1);
     assertThat(pack.text()).doesNotContain(SECRET);
     assertThat(pack.place().remarks())
-        .containsExactlyInAnyOrder(Remark.TRACKED_CHANGES, Remark.COMMENTS);
+        .containsExactlyInAnyOrder(Remark.TRACKED_CHANGES, Remark.EMBEDDED_FILES);
+    assertThat(pack.place().notes()).contains(VisibleText.CONCEALED);
+    assertThat(pack.places.get(1).remarks()).as("blacked out").contains(Remark.SIMPLIFIED);
   }
 
   @Test
@@ -53,7 +68,9 @@ class ConvertedDocumentTest {
             attached(SampleFiles.slides(new HSLFSlideShow())));
 
     assertThat(pack.places).allSatisfy(place -> assertThat(place.pages()).isEqualTo(1));
-    assertThat(pack.places).noneMatch(place -> place.remarks().contains(Remark.SIMPLIFIED));
+    assertThat(pack.place().remarks()).as("blacked out").contains(Remark.SIMPLIFIED);
+    assertThat(pack.places.subList(1, pack.places.size()))
+        .noneMatch(place -> place.remarks().contains(Remark.SIMPLIFIED));
     for (Place place : pack.places.subList(1, pack.places.size())) {
       assertThat(pack.text(place)).contains("Home visit");
     }

@@ -3,6 +3,8 @@ package org.candour.document.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.candour.document.text.FileTables;
+import org.candour.document.text.Remarks;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +29,12 @@ class DisplayedValuesTest {
                 + "</p></tc></tr></tbl></body></document>");
     parts.put("content/numbering.xml", NUMBERING);
     parts.put(
-        "content/styles.xml", "<styles><style styleId='Rec'><numId val='1'/></style></styles>");
-    return TableReader.read(TableSamples.zip(parts)).sheets().get(0);
+        "content/styles.xml",
+        "<styles><style styleId='Rec'><pPr><numPr><numId val='1'/></numPr></pPr></style></styles>");
+    parts.put(
+        "content/_rels/main.xml.rels",
+        "<Relationships><Relationship Type='/styles' Target='styles.xml'/><Relationship Type='/numbering' Target='numbering.xml'/></Relationships>");
+    return FileTables.read(TableSamples.zip(parts)).sheets().get(0);
   }
 
   private static String field(String settings, String text) {
@@ -72,20 +78,21 @@ class DisplayedValuesTest {
 
     assertThat(sheet.rows().get(0).cells())
         .extracting(Cell::text)
-        .containsExactly("R1. x", "1(iv) x", "1(v) x", "R2.", "2(iv) x", "x", "R7. x", "R8. x");
+        .containsExactly("R1. x", "1(iv) x", "1(v) x", "R2.", "2(iv) x", "• x", "R7. x", "R8. x");
     assertThat(sheet.notes()).isEmpty();
   }
 
   @Test
   void says_what_it_cannot_read() throws Exception {
-    assertThat(word(numbered(9, 0)).notes()).containsExactly(TableCollector.NUMBERS);
+    assertThat(word(numbered(9, 0)).rows().get(0).cell(0).remarks())
+        .containsExactly(Remarks.NUMBER);
     assertThat(
-            TableReader.read(
+            FileTables.read(
                     TableSamples.xlsx(
                         "<sheetData/><conditionalFormatting/><controls><control/></controls>"))
                 .sheets()
                 .get(0)
                 .notes())
-        .containsExactly(TableCollector.CONDITIONAL, TableCollector.CONTROLS);
+        .containsExactly(SheetRemarks.CONTROLS);
   }
 }

@@ -17,6 +17,8 @@ import org.apache.poi.ss.usermodel.IndexedColors;
 import org.apache.poi.ss.usermodel.Workbook;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.candour.document.text.FileTables;
+import org.candour.document.visible.VisibleText;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,7 @@ class TableReaderTest {
   }
 
   private static Sheet only(byte[] file) throws UnreadableTableException {
-    return TableReader.read(file).sheets().get(0);
+    return FileTables.read(file).sheets().get(0);
   }
 
   private static void fill(Workbook book) {
@@ -101,7 +103,7 @@ class TableReaderTest {
   @ValueSource(booleans = {true, false})
   void reads_a_workbook_as_displayed_and_marks_what_is_hidden(boolean old) throws Exception {
     TableFile file =
-        TableReader.read(
+        FileTables.read(
             TableSamples.workbook(
                 old ? new HSSFWorkbook() : new XSSFWorkbook(), TableReaderTest::fill));
 
@@ -143,14 +145,15 @@ class TableReaderTest {
     assertThat(texts(table))
         .containsExactly(List.of("3/5/24", "room 1\n5 children"), List.of("3/5/24", "Wrong"));
     assertThat(table.rows().get(1).cell(1).struck()).isTrue();
-    assertThat(file.notes()).contains(TableCollector.TRACKED_CHANGES, TableCollector.HIDDEN_TEXT);
+    assertThat(file.notes()).contains(TableCollector.TRACKED_CHANGES);
+    assertThat(table.rows().get(0).cell(1).remarks()).containsExactly(VisibleText.CONCEALED);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {TableSamples.WORD, "ms-word.document.macroEnabled.main"})
   void reads_word_tables_with_changes_accepted_and_without_comments(String type) throws Exception {
     TableFile file =
-        TableReader.read(
+        FileTables.read(
             TableSamples.docx(
                 type, WORD_TABLES.formatted("<w:r><w:commentReference w:id='0'/></w:r>")));
 
@@ -162,7 +165,7 @@ class TableReaderTest {
   @Test
   void expands_only_the_opendocument_repeats_that_have_text() throws Exception {
     TableFile file =
-        TableReader.read(
+        FileTables.read(
             TableSamples.ods(
                 "",
                 """
@@ -178,7 +181,7 @@ class TableReaderTest {
     assertThat(rows).extracting(Row::number).containsExactly(1_000_001, 1_000_002);
     assertThat(rows.get(1).hidden()).isTrue();
     assertThat(rows.get(1).cell(1)).isEqualTo(new Cell("01/14/26", "2026-01-14", "", false, false));
-    assertThat(file.notes()).containsExactly(TableCollector.COMMENTS);
+    assertThat(rows.get(0).cell(0).remarks()).containsExactly(SheetRemarks.COMMENT);
   }
 
   @Test
@@ -195,7 +198,7 @@ class TableReaderTest {
     assertWordTables(convert(folder, "a.docx", "odt"));
   }
 
-  private static TableFile convert(Path folder, String file, String format) throws Exception {
+  static TableFile convert(Path folder, String file, String format) throws Exception {
     Process office =
         new ProcessBuilder(
                 "/usr/bin/soffice",
@@ -213,7 +216,7 @@ class TableReaderTest {
     } finally {
       office.destroyForcibly();
     }
-    return TableReader.read(Files.readAllBytes(folder.resolve("a." + format)));
+    return FileTables.read(Files.readAllBytes(folder.resolve("a." + format)));
   }
 
   @ParameterizedTest
@@ -222,7 +225,7 @@ class TableReaderTest {
       throws Exception {
     String text = "Zoë’s mother didn’t come to the café";
     TableFile file =
-        TableReader.read(("Date,Event\r3/5/2024," + text).getBytes(Charset.forName(encoding)));
+        FileTables.read(("Date,Event\r3/5/2024," + text).getBytes(Charset.forName(encoding)));
 
     assertThat(texts(file.sheets().get(0)).get(1)).containsExactly("3/5/2024", text);
     assertThat(file.notes()).hasSize(notes);
@@ -271,7 +274,7 @@ class TableReaderTest {
     assertThat(sheet.rows()).hasSize(TableLimits.DEFAULT.rows());
 
     TableFile file =
-        TableReader.read(
+        FileTables.read(
             TableSamples.workbook(
                 new HSSFWorkbook(),
                 book -> {
@@ -286,20 +289,22 @@ class TableReaderTest {
   @Test
   void survives_being_carried_in_a_form() throws Exception {
     TableFile file =
-        TableReader.read(TableSamples.workbook(new HSSFWorkbook(), TableReaderTest::fill));
+        FileTables.read(TableSamples.workbook(new HSSFWorkbook(), TableReaderTest::fill));
     assertThat(TableCodec.decode(TableCodec.encode(file))).isEqualTo(file);
   }
 
   @Test
   void refuses_a_cell_that_is_too_long() {
     String longCell =
-        "<w:tbl><w:tr><w:tc><w:t>" + "x".repeat(2 << 20) + "</w:t></w:tc></w:tr></w:tbl>";
+        "<w:tbl><w:tr><w:tc><w:p><w:r><w:t>"
+            + "x".repeat(2 << 20)
+            + "</w:t></w:r></w:p></w:tc></w:tr></w:tbl>";
 
     for (byte[] bomb :
         List.of(
             TableSamples.xlsx(("<x>" + " ".repeat(1 << 19) + "</x>").repeat(4)),
             TableSamples.docx(TableSamples.WORD, longCell))) {
-      assertThatThrownBy(() -> TableReader.read(bomb))
+      assertThatThrownBy(() -> FileTables.read(bomb))
           .hasMessage("This file holds too much to read.");
     }
   }
@@ -309,11 +314,10 @@ class TableReaderTest {
     "'', empty",
     "'%PDF-1.7', a PDF",
     "'<html><table>', a web page",
-    "'{\\rtf1', Rich Text",
     "'PK\3\4 and no more', damaged"
   })
   void says_what_an_unreadable_file_is(String content, String description) {
-    assertThatThrownBy(() -> TableReader.read(content.getBytes(UTF_8)))
+    assertThatThrownBy(() -> FileTables.read(content.getBytes(UTF_8)))
         .isInstanceOf(UnreadableTableException.class)
         .hasMessageContaining(description);
   }

@@ -291,7 +291,9 @@ public final class SampleFiles {
   public static byte[] slideWithShape(SlideShow<?, ?> empty) throws IOException {
     try (empty) {
       Slide<?, ?> slide = empty.createSlide();
-      blackBox(slide.createAutoShape(), new Rectangle(0, 40, 300, 100));
+      var panel = slide.createAutoShape();
+      panel.setAnchor(new Rectangle(0, 40, 300, 100));
+      panel.setFillColor(Color.YELLOW);
       textBox(slide, "Home visit", 10);
       textBox(slide, SECRET, 420);
       GroupShape<?, ?> group = slide.createGroup();

@@ -28,15 +28,16 @@ class TextExtractorTest {
     DocumentText text = read(SampleFiles.wordReturn());
 
     assertThat(text.blocks())
+        .extracting(DocumentText.Block::text)
         .containsExactly(
-            new DocumentText.Paragraph("Seen at school"),
-            new DocumentText.Paragraph("Informant: ████"),
-            new DocumentText.Paragraph("Known since 2019"),
-            new DocumentText.Table(
-                List.of(List.of("Date", "Event"), List.of("3 May", "Home visit"))),
-            new DocumentText.Paragraph("room 1\n5 children"));
+            "Seen at school",
+            "Informant: ████",
+            "Known since 2019",
+            "Date\tEvent\n3 May\tHome visit",
+            "room 1\n5 children");
     assertThat(text.features())
-        .containsExactlyInAnyOrder(Feature.TRACKED_CHANGES, Feature.COMMENTS, Feature.BLACKED_OUT);
+        .containsExactlyInAnyOrder(
+            Feature.TRACKED_CHANGES, Feature.COMMENTS, Feature.BLACKED_OUT, Feature.UNSEEN_TEXT);
   }
 
   @Test

@@ -17,8 +17,8 @@ import org.candour.document.inspect.InspectedText;
 import org.candour.document.inspect.TextInspector;
 import org.candour.document.table.TableCodec;
 import org.candour.document.table.TableFile;
-import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
+import org.candour.document.text.FileTables;
 import org.candour.document.text.SampleFiles;
 import org.candour.document.text.TextExtractor;
 import org.candour.document.worker.FileContent;
@@ -83,7 +83,7 @@ class ReaderFuzzTest {
       return "The name search would call a file clean without having read it";
     }
     try {
-      TableFile tables = TableReader.read(content);
+      TableFile tables = FileTables.read(content);
       return TableCodec.decode(TableCodec.encode(tables)).equals(tables)
           ? ""
           : "The tables would change between the preview and the import";

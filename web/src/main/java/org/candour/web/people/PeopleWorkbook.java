@@ -19,11 +19,11 @@ record PeopleWorkbook(PeopleListChoices choices) implements SpreadsheetWriter.Co
             Stream.of("Name", "Work email address", "Agency or organisation", "Roles", "Telephone"),
             choices.declarations().stream().map(Field::label));
     workbook.sheet(
-        "People",
+        PeopleListChoices.PEOPLE_SHEET,
         headings.map(heading -> SpreadsheetColumn.text(heading, 32)).toList(),
         sheet -> {});
     workbook.sheet(
-        "Choices",
+        PeopleListChoices.CHOICES_SHEET,
         List.of(
             SpreadsheetColumn.text("Column", 32), SpreadsheetColumn.text("What you can enter", 80)),
         this::writeChoices);

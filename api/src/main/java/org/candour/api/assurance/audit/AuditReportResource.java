@@ -10,6 +10,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -51,8 +52,10 @@ public class AuditReportResource extends AbstractResource {
         new ReportCommand.SaveReportSection(
             open().view().review().review(),
             section,
-            json.optionalNarrative("text"),
-            json.optionalSequenceNumber("revision").orElse(0L));
+            json.optionalReportText("text"),
+            json.optionalSequenceNumber("revision").orElse(0L),
+            Map.of(),
+            json.declaresMarkdown());
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return RESPONSES.toResponse(auditReportService.save(user(), reference, command, options));

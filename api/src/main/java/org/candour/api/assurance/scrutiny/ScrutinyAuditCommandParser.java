@@ -54,12 +54,13 @@ public final class ScrutinyAuditCommandParser {
                   "save-report",
                       (json, answers) ->
                           new ScrutinyAuditCommand.SaveScrutinyReport(
-                              json.optionalNarrative("findings").orElse(""),
-                                  json.optionalNarrative("conclusions").orElse(""),
+                              json.optionalReportText("findings").orElse(""),
+                              json.optionalReportText("conclusions").orElse(""),
                               json.objects(
-                                      "recommendations",
-                                      recommendation -> recommendation.narrative("text")),
-                                  revision(json)),
+                                  "recommendations",
+                                  recommendation -> recommendation.narrative("text")),
+                              revision(json),
+                              json.declaresMarkdown()),
                   "submit-report",
                       (json, answers) ->
                           new ScrutinyAuditCommand.SubmitScrutinyReport(

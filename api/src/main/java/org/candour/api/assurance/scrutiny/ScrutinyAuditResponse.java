@@ -56,6 +56,8 @@ public record ScrutinyAuditResponse(
       String assembledFindings,
       String findings,
       String conclusions,
+      String findingsMarkdown,
+      String conclusionsMarkdown,
       List<String> recommendations,
       long revision) {
 
@@ -71,13 +73,16 @@ public record ScrutinyAuditResponse(
           sample.blind(),
           work.cases(),
           work.assembledFindings(),
-          work.findings(),
-          work.conclusions(),
+          work.findings().asPlain(),
+          work.conclusions().asPlain(),
+          work.findings().asMarkdown(),
+          work.conclusions().asMarkdown(),
           work.recommendations(),
           work.revision());
     }
   }
 
   /** The submitted report, or the caller's own draft. */
-  public record Report(String byline, List<Section> sections) implements JsonResponse {}
+  public record Report(String byline, List<Section> sections, List<String> unprintable)
+      implements JsonResponse {}
 }

@@ -104,7 +104,10 @@ public class ScrutinyAuditsResource extends AbstractResource {
   public ScrutinyAuditResponse.Report report() {
     return audits()
         .report(user(), reference)
-        .map(report -> new ScrutinyAuditResponse.Report(report.byline(), report.sections()))
+        .map(
+            report ->
+                new ScrutinyAuditResponse.Report(
+                    report.byline(), report.sections(), report.unprintable()))
         .orElseThrow(ProblemException::notFound);
   }
 

@@ -36,15 +36,15 @@ public record ReturnUploadResponse(
     FormReading reading = upload.reading();
     List<DoubtResponse> doubts = new ArrayList<>();
     Stream.concat(reading.response().stream(), reading.answers().stream())
-        .filter(answer -> !answer.problem().isEmpty())
+        .filter(answer -> !answer.problem().isEmpty() || !answer.remarks().isEmpty())
         .forEach(
             answer ->
                 doubts.add(
                     new DoubtResponse(
                         answer.field().id(),
                         Map.of(answer.field().id(), answer.text()),
-                        true,
-                        answer.problem())));
+                        answer.value().isEmpty(),
+                        (answer.problem() + " " + String.join(" ", answer.remarks())).strip())));
     for (WrittenChronology.Event event : reading.events()) {
       if (event.repeated() || !event.message().isEmpty()) {
         doubts.add(

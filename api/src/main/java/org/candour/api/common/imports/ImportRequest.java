@@ -19,6 +19,7 @@ import org.candour.application.common.imports.TableImport;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 
 /**
@@ -75,6 +76,11 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
     return run(importer, Optional.empty());
   }
 
+  /** Adds the defaults of the client's API version. */
+  public ImportRequest under(Strictness strictness) {
+    return new ImportRequest(file, choices.under(strictness), save);
+  }
+
   /** Runs an import that shares text, with any reason for confirming its matches. */
   public Outcome<ImportResult> run(TableImport importer, Optional<String> matchReason) {
     TableFile tables;
@@ -88,9 +94,10 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
     if (unknown.isPresent()) {
       return refused(unknown.get());
     }
-    if (save && !preview.problems().isEmpty()) {
+    List<String> problems = ImportResponse.problemsOf(preview);
+    if (save && !problems.isEmpty()) {
       return new Outcome.Refused<>(
-          preview.problems().stream().map(problem -> Reason.input("file", problem)).toList());
+          problems.stream().map(problem -> Reason.input("file", problem)).toList());
     }
     return save
         ? importer.confirm(tables, choices, matchReason)
@@ -126,7 +133,9 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
       }
     }
     List<String> offered =
-        Stream.concat(Stream.of(ImportOption.HIDDEN_ROWS), preview.options().stream())
+        Stream.concat(
+                Stream.of(ImportOption.HIDDEN_ROWS, ImportOption.NO_LEAVERS),
+                preview.options().stream())
             .map(ImportOption::id)
             .toList();
     return offered.containsAll(choices.options())

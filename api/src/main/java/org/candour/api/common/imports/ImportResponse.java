@@ -1,7 +1,9 @@
 package org.candour.api.common.imports;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.people.PeopleResponse;
 import org.candour.application.common.imports.ImportOption;
@@ -60,6 +62,10 @@ public record ImportResponse(
 
   public static ImportResponse of(ImportResult result) {
     ImportPreview<?> preview = result.preview();
+    List<ImportOption> offered = new ArrayList<>(preview.options());
+    if (!preview.leaverSigns().isEmpty()) {
+      offered.add(ImportOption.NO_LEAVERS);
+    }
     return new ImportResponse(
         result.saved(),
         preview.rowsRead(),
@@ -69,8 +75,11 @@ public record ImportResponse(
             .toList(),
         messages(preview.leftOut()),
         messages(preview.guesses()),
-        preview.notes(),
-        preview.problems(),
+        Stream.concat(
+                preview.notes().stream(),
+                preview.leaverSigns().stream().map(sign -> "Check for leavers: " + sign))
+            .toList(),
+        problemsOf(preview),
         preview.sheets().stream().map(ImportResponse::sheet).toList(),
         preview.values().stream()
             .map(
@@ -88,8 +97,21 @@ public record ImportResponse(
                     new TargetResponse(
                         column.id(), column.label(), column.required(), options(column.values())))
             .toList(),
-        options(preview.options()),
+        options(offered),
         result.links().stream().map(PeopleResponse.InvitationLinkResponse::of).toList());
+  }
+
+  static List<String> problemsOf(ImportPreview<?> preview) {
+    List<String> problems = new ArrayList<>(preview.problems());
+    if (preview.asksAboutLeavers()) {
+      problems.add(
+          "Does any of these mark a person who has left? "
+              + String.join(" ", preview.leaverSigns())
+              + " Leave out any leavers, then add “"
+              + ImportOption.NO_LEAVERS.id()
+              + "” to the options.");
+    }
+    return problems;
   }
 
   private static SheetResponse sheet(ImportPreview.SheetMatch sheet) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
@@ -88,6 +89,17 @@ public final class JsonRequest {
 
   public Optional<String> optionalNarrative(String name) {
     return text(name, MAX_NARRATIVE_LENGTH, TextInput::multiline);
+  }
+
+  /** Reads a report's text, in which tabs may separate the cells of a table. */
+  public Optional<String> optionalReportText(String name) {
+    return text(name, MAX_NARRATIVE_LENGTH, TextInput::tabulated);
+  }
+
+  /** Whether {@code format} says that the report text is Markdown. */
+  public boolean declaresMarkdown() {
+    return optionalOneOf("format", new TreeMap<>(Map.of("plain", false, "markdown", true)))
+        .orElse(false);
   }
 
   /** Reads a required date. */
@@ -210,6 +222,11 @@ public final class JsonRequest {
       }
     }
     return read;
+  }
+
+  /** Reads a list of objects whose absence means something other than an empty list. */
+  public <T> Optional<List<T>> optionalObjects(String name, Function<JsonRequest, T> reading) {
+    return read(name).map(list -> objects(name, reading));
   }
 
   /** Reads an optional object with the given function. */

@@ -12,7 +12,7 @@ import org.candour.application.meetings.packs.PackView;
 import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.Remark;
+import org.candour.document.pdf.PlainPassages;
 
 /**
  * A pack as visible to the caller.
@@ -120,7 +120,7 @@ public record PackResponse(
         nonEmpty(part.caseReference()),
         part.file().map(FileView::id),
         part.shown() ? part.place().unfit().map(UnprintableReason::displayText) : Optional.empty(),
-        nonEmpty(Remark.displayText(part.place().remarks())),
+        nonEmpty(part.place().remarksAndNotes()),
         nonEmpty(part.note()),
         passages(part));
   }
@@ -167,10 +167,7 @@ public record PackResponse(
           List.of(),
           pages);
     }
-    String text =
-        passage instanceof Passage.Points points
-            ? String.join("\n", points.texts())
-            : ((Passage.Words) passage).text();
+    String text = String.join("\n", PlainPassages.texts(passage).toList());
     return new PassageResponse(Optional.empty(), Optional.of(text), List.of(), List.of(), pages);
   }
 }

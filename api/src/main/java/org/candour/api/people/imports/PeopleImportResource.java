@@ -37,6 +37,8 @@ public class PeopleImportResource extends AbstractResource {
     TableImport importer =
         peopleService.importer(user(), !email.hasServer()).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
+        ImportRequest.read(json).under(commandOptions().strictness()).run(importer),
+        Response.Status.OK,
+        ImportResponse::of);
   }
 }

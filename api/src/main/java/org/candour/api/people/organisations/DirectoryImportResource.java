@@ -40,6 +40,8 @@ public class DirectoryImportResource extends AbstractResource {
     TableImport importer =
         organisationService.importer(user, handOver).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
+        ImportRequest.read(json).under(commandOptions().strictness()).run(importer),
+        Response.Status.OK,
+        ImportResponse::of);
   }
 }

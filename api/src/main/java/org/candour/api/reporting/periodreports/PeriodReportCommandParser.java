@@ -18,8 +18,9 @@ public final class PeriodReportCommandParser {
               json ->
                   new PeriodReportCommand.WriteSection(
                       json.text("section"),
-                      json.optionalNarrative("text").orElse(""),
-                      json.optionalSequenceNumber("revision").orElse(0L)),
+                      json.optionalReportText("text").orElse(""),
+                      json.optionalSequenceNumber("revision").orElse(0L),
+                      json.declaresMarkdown()),
               "request-section",
               json ->
                   new PeriodReportCommand.RequestSection(

@@ -17,7 +17,7 @@ public final class ReportCommandParser {
           Map.of(
               "save-section",
               (json, review) ->
-                  section(json, review, Optional.of(json.optionalNarrative("text").orElse(""))),
+                  section(json, review, Optional.of(json.optionalReportText("text").orElse(""))),
               "redraft-section",
               (json, review) -> section(json, review, Optional.empty()),
               "check-text",
@@ -59,7 +59,10 @@ public final class ReportCommandParser {
         json.text("section"),
         text,
         json.optionalSequenceNumber("revision").orElse(0L),
-        text.isPresent() ? answers(json) : Map.of());
+        text.isPresent() ? answers(json) : Map.of(),
+        text.isPresent() && json.declaresMarkdown(),
+        text.flatMap(
+            saved -> json.optionalObjects("recommendations", item -> item.narrative("text"))));
   }
 
   private static ReportCommand placeholder(JsonRequest json, String review) {

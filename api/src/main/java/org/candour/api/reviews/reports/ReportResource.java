@@ -81,10 +81,13 @@ public class ReportResource extends AbstractResource {
     return reportService.paper(user(), reference, review).orElseThrow(ProblemException::notFound);
   }
 
-  /** A request that only answers questions does not clear the section's text. */
+  /**
+   * A request that only answers questions or lists recommendations does not clear the section's
+   * text.
+   */
   private ReportCommand keepingText(ReportCommand command) {
     if (!(command instanceof ReportCommand.SaveReportSection save)
-        || save.answers().isEmpty()
+        || (save.answers().isEmpty() && save.recommendations().isEmpty())
         || !save.text().orElse("").isEmpty()) {
       return command;
     }
@@ -94,7 +97,13 @@ public class ReportResource extends AbstractResource {
             .flatMap(report -> report.section(save.section()))
             .map(ReportSection::text);
     return new ReportCommand.SaveReportSection(
-        review, save.section(), text, save.revision(), save.answers());
+        review,
+        save.section(),
+        text,
+        save.revision(),
+        save.answers(),
+        false,
+        save.recommendations());
   }
 
   private OutcomeResponses<ReportView> responses() {

@@ -11,7 +11,6 @@ import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.application.reviews.reports.UncheckedText;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus;
@@ -93,20 +92,26 @@ public record ReportResponse(
       boolean optional,
       List<TableResponse> tables,
       String text,
+      String markdown,
       Optional<Long> revision,
       Optional<ActResponse> edited,
       List<GapResponse> gaps,
-      List<QuestionResponse> questions) {
+      List<QuestionResponse> questions,
+      boolean listsRecommendations,
+      List<String> recommendations,
+      List<String> suggestedRecommendations) {
 
-    static SectionResponse of(
-        ReportSection section, UncheckedText unchecked, Strictness strictness) {
-      // A released client cannot answer the questions or check text, so neither holds it back.
+    static SectionResponse of(ReportSection section, ReportView report, Strictness strictness) {
+      // Questions, unchecked text and unprintable characters do not hold a released client back.
       List<SectionGap> excused =
           strictness == Strictness.FULL
               ? List.of()
               : Stream.concat(
-                      section.questions().stream().flatMap(question -> question.gap().stream()),
-                      unchecked.gap(section.id()).stream())
+                      section.questions().stream()
+                          .flatMap(question -> question.gap(section.recommendations()).stream()),
+                      Stream.concat(
+                          report.unchecked().gap(section.id()).stream(),
+                          section.printGaps().stream()))
                   .toList();
       return new SectionResponse(
           section.id(),
@@ -117,12 +122,16 @@ public record ReportResponse(
               .map(table -> new TableResponse(table.name(), table.heads(), table.rows()))
               .toList(),
           section.text(),
+          section.content().asMarkdown(),
           Optional.of(section.revision()).filter(revision -> revision > 0),
           section.edit().map(ActResponse::of),
           section.gaps().stream()
               .map(gap -> new GapResponse(gap.text(), gap.blocking() && !excused.contains(gap)))
               .toList(),
-          section.questions().stream().map(QuestionResponse::of).toList());
+          section.questions().stream().map(QuestionResponse::of).toList(),
+          report.template().listsRecommendations(section.template()),
+          section.recommendations(),
+          report.suggestedRecommendations(section));
     }
   }
 
@@ -139,7 +148,7 @@ public record ReportResponse(
         report.signOff().map(ActResponse::of),
         report.requestedChanges(),
         report.sections().stream()
-            .map(section -> SectionResponse.of(section, report.unchecked(), strictness))
+            .map(section -> SectionResponse.of(section, report, strictness))
             .toList(),
         signers(report, report.signers()),
         report.canEdit(),

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.PrintGaps;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.GeneratedPaper;
@@ -24,6 +26,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.validation.Strictness;
 
 /**
  * An audit's report. It follows the record until it is sent, and again if it is sent back.
@@ -41,18 +44,32 @@ public record AuditReport(
   /**
    * One section.
    *
-   * @param text the saved text, or else the draft
+   * @param content the saved text, or else the draft
    * @param listed what the record adds below the text
    * @param edit the entry that last saved it
    */
   public record Section(
       AuditReportTemplate.Section template,
-      String text,
+      ReportText content,
       List<Passage> listed,
       Optional<JournalEntry> edit,
       List<SectionGap> gaps) {
+    /** Returns its text without markup. */
+    public String text() {
+      return content.asPlain();
+    }
+
     public String id() {
       return template.id();
+    }
+
+    List<SectionGap> printGaps() {
+      return PrintGaps.in(printed(), text());
+    }
+
+    Section withGaps(List<SectionGap> more) {
+      return new Section(
+          template, content, listed, edit, Stream.concat(gaps.stream(), more.stream()).toList());
     }
 
     public long revision() {
@@ -62,8 +79,8 @@ public record AuditReport(
     public SectionedDocument.Section printed() {
       SectionedDocument.Section empty = SectionedDocument.Section.headed(id(), template.name());
       return id().equals(AuditReportTemplate.SUMMARY)
-          ? empty.with(listed).withText(text)
-          : empty.withText(text).with(listed);
+          ? empty.with(listed).withText(content)
+          : empty.withText(content).with(listed);
     }
   }
 
@@ -101,7 +118,7 @@ public record AuditReport(
   }
 
   /** Returns why the reader cannot send it now; nothing if they can. */
-  List<Reason> obstacles() {
+  List<Reason> obstacles(Strictness strictness) {
     if (isSent()) {
       return List.of(Reason.integrity("review", "This report has already been sent."));
     }
@@ -125,8 +142,11 @@ public record AuditReport(
               "challenge", "Answer the scrutineer’s challenge before you send the report."));
     }
     for (Section section : sections) {
+      List<SectionGap> unprintable = section.printGaps();
+      reasons.addAll(
+          PrintGaps.refusal(section.id(), section.template().name(), unprintable, strictness));
       section.gaps().stream()
-          .filter(SectionGap::blocking)
+          .filter(gap -> gap.blocking() && !unprintable.contains(gap))
           .forEach(
               gap -> reasons.add(Reason.input(section.id(), Sentence.withFullStop(gap.text()))));
     }
@@ -140,7 +160,9 @@ public record AuditReport(
       section
           .template()
           .question()
-          .ifPresent(question -> AuditFields.put(answers, question.field().id(), section.text()));
+          .ifPresent(
+              question ->
+                  AuditFields.put(answers, question.field().id(), section.content().asAnswer()));
     }
     return answers;
   }

@@ -4,11 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.Markdown;
+import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
@@ -91,14 +95,22 @@ final class AuditReportDrafter {
                 request.person(),
                 authority.day(),
                 authority.seats(matter.framework(), matter.assessment().facts()));
-    return Optional.of(
-        new AuditReport(
-            view,
-            template,
-            step,
-            MatterView.of(matter).orElseThrow().title(),
-            template.sections().stream().map(drafter::section).toList(),
-            owner));
+    String title = MatterView.of(matter).orElseThrow().title();
+    List<AuditReport.Section> sections =
+        new ArrayList<>(template.sections().stream().map(drafter::section).toList());
+    sections.replaceAll(
+        section ->
+            section.withGaps(
+                step.isDone() ? PrintGaps.in(section.printed(), "") : section.printGaps()));
+    sections.set(
+        0,
+        sections
+            .get(0)
+            .withGaps(
+                PrintGaps.around(
+                    LetterheadService.texts(request),
+                    Stream.of(title, template.name(), view.review().type().name()))));
+    return Optional.of(new AuditReport(view, template, step, title, sections, owner));
   }
 
   /** An erasure removes a whole text, and a correction puts back the part that may stay. */
@@ -120,17 +132,23 @@ final class AuditReportDrafter {
                     known.event() instanceof ReportSectionSaved saved
                         && saved.section().equals(template.id()))
             .reduce((earlier, later) -> later);
-    String text =
+    ReportText text =
         edit.map(known -> known.event().answers())
             .filter(answers -> answers.containsKey(ReportSectionSaved.TEXT))
-            .map(answers -> AuditFields.text(answers, ReportSectionSaved.TEXT))
-            .orElseGet(() -> template.id().equals(AuditReportTemplate.METHOD) ? scope() : "");
+            .map(
+                answers ->
+                    ReportText.stored(AuditFields.text(answers, ReportSectionSaved.TEXT), answers))
+            .orElseGet(
+                () ->
+                    template.id().equals(AuditReportTemplate.METHOD)
+                        ? ReportText.markdown(scope())
+                        : ReportText.EMPTY);
     return new AuditReport.Section(
         template,
         text,
         listed(template.id()),
         edit.map(KnownEntry::entry),
-        step.isDone() ? List.of() : gaps(template, text));
+        step.isDone() ? List.of() : gaps(template, text.asPlain()));
   }
 
   private String scope() {
@@ -145,7 +163,8 @@ final class AuditReportDrafter {
                     .filter(value -> value.open() instanceof Value.Text)
                     .map(
                         value ->
-                            ReportText.subheading(field.label()) + "\n" + field.displayText(value))
+                            Markdown.headed(
+                                ReportText.subheading(field.label()), field.displayText(value)))
                     .stream())
         .collect(Collectors.joining("\n\n"));
   }

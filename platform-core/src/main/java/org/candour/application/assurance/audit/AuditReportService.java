@@ -23,7 +23,6 @@ import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -62,6 +61,11 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
                   section ->
                       SectionedDocument.requireRevision(
                           section.revision(), command.revision(), () -> report));
+          ReportText before =
+              report
+                  .section(command.section())
+                  .map(AuditReport.Section::content)
+                  .orElse(ReportText.EMPTY);
           return new ReportEvent.ReportSectionSaved(
               command.review(),
               command.section(),
@@ -69,9 +73,9 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
                   .text()
                   .map(
                       text ->
-                          Map.<String, Value>of(
-                              ReportEvent.ReportSectionSaved.TEXT,
-                              new Value.Text(ReportText.normalise(text))))
+                          before
+                              .revised(text, command.markdown())
+                              .toAnswers(ReportEvent.ReportSectionSaved.TEXT))
                   .orElse(Map.of()));
         });
   }
@@ -91,7 +95,7 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
             new ReviewStepKey(report.view().review().review(), report.template().step().id()),
             report.template().document().id(),
             report.owner());
-    List<Reason> refusal = report.obstacles();
+    List<Reason> refusal = report.obstacles(options.strictness());
     if (refusal.isEmpty()) {
       refusal = dispatch.attach(user, attachments, options);
     }

@@ -180,7 +180,7 @@ record LearningCommandHandler(
     PastedAttendance list =
         new PastedAttendance(command.list(), journal().course(command.review()).participants());
     List<JournalEvent> events = new ArrayList<>();
-    for (Course.Participant participant : list.participants()) {
+    for (Course.Participant participant : list.participants(context.options().strictness())) {
       Map<String, Value> answers =
           new HashMap<>(
               Map.of(

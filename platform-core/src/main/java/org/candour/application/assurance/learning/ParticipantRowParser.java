@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.candour.application.common.imports.ContactCells;
-import org.candour.application.common.imports.ImportColumn;
+import org.candour.application.common.imports.HeadedText;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
+import org.candour.application.common.imports.ReleasedWords;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.engine.learning.Course;
@@ -18,9 +18,6 @@ import org.candour.engine.learning.Course;
 final class ParticipantRowParser implements ImportTarget.RowParser<Course.Participant> {
   static final String REPEATED = "Already on the course, or in an earlier row.";
   static final String ABSENT = "The list says that they did not attend.";
-  private static final Pattern NOT_ATTENDED =
-      Pattern.compile(
-          "n|no|false|dna|absent|apologies|cancell?ed|withdrawn|no show|did not attend|not attended|not attending|waiting list");
 
   private final Map<String, Course.Participant> known = new HashMap<>();
   private final int places;
@@ -32,21 +29,28 @@ final class ParticipantRowParser implements ImportTarget.RowParser<Course.Partic
 
   @Override
   public Optional<Course.Participant> parse(ImportRow row) {
-    if (NOT_ATTENDED
-        .matcher(ImportColumn.normaliseValue(row.line(ParticipantTarget.ATTENDED)))
-        .matches()) {
+    if (row.headed(ParticipantTarget.ATTENDED)
+        .flatMap(cell -> row.meaning(ParticipantTarget.ATTENDED, cell, releasedMatch(row, cell)))
+        .filter(ParticipantTarget.ABSENT::equals)
+        .isPresent()) {
       return row.reject(ABSENT);
     }
     String name = ContactCells.fullName(row, ParticipantTarget.NAME);
     String email = address(row, ParticipantTarget.EMAIL);
     String manager = manager(row);
-    if (email.isEmpty()) {
+    if (row.line(ParticipantTarget.EMAIL).isEmpty()) {
       row.reject("Enter the participant’s email address, like name@example.org.");
     } else if (email.equals(manager)) {
-      row.reject("The manager’s email address must be different from the participant’s.");
+      manager = "";
+      row.discard(
+          ParticipantTarget.MANAGER,
+          "The manager’s email address must be different from the participant’s.");
     }
     if (TextInput.length(name) > FieldKind.LONGEST_TEXT) {
-      row.reject("The name must be " + FieldKind.LONGEST_TEXT + " characters or fewer.");
+      name = "";
+      row.discard(
+          ParticipantTarget.NAME,
+          "The name must be " + FieldKind.LONGEST_TEXT + " characters or fewer.");
     }
     if (row.isRejected()) {
       return Optional.empty();
@@ -83,5 +87,11 @@ final class ParticipantRowParser implements ImportTarget.RowParser<Course.Partic
         ? Optional.of(
             "A course can have no more than " + Course.MAX_PARTICIPANTS + " participants.")
         : Optional.empty();
+  }
+
+  private static String releasedMatch(ImportRow row, HeadedText cell) {
+    return ReleasedWords.ATTENDANCE
+        .answerIn(row, cell, ParticipantTarget.ATTENDED, ParticipantTarget.ABSENT)
+        .orElse("");
   }
 }

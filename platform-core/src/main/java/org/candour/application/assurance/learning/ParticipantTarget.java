@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.candour.application.common.imports.ContactCells;
 import org.candour.application.common.imports.ImportColumn;
+import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportTarget;
 import org.candour.document.table.Cell;
 import org.candour.document.table.Row;
@@ -19,6 +20,7 @@ record ParticipantTarget(List<Course.Participant> existing)
   static final String EMAIL = "email";
   static final String MANAGER = "manager-email";
   static final String ATTENDED = "attended";
+  static final String ABSENT = "absent";
   private static final String MANAGER_LABEL = "Manager’s email address";
   private static final Pattern MANAGER_HEADING =
       Pattern.compile(
@@ -62,7 +64,10 @@ record ParticipantTarget(List<Course.Participant> existing)
         ImportColumn.optional(
             MANAGER, MANAGER_LABEL, "manager", "line manager", "supervisor", "email 2"),
         ImportColumn.optional(
-            ATTENDED, "Attended", "attendance", "attendance status", "booking status", "status"));
+                ATTENDED, "Attended", "attendance", "attendance status", "booking status", "status")
+            .withValues(
+                new ImportOption(ATTENDED, "Attended"),
+                new ImportOption(ABSENT, "Did not attend")));
   }
 
   /**

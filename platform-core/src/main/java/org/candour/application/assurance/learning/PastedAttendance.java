@@ -1,6 +1,7 @@
 package org.candour.application.assurance.learning;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.TableImporter;
 import org.candour.document.table.Cell;
 import org.candour.document.table.Row;
@@ -24,6 +26,7 @@ import org.candour.domain.form.TextInput;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.learning.Course;
 import org.candour.engine.people.WorkEmailAddress;
+import org.candour.engine.validation.Strictness;
 
 /**
  * Lays out pasted text as a table for the importer. Columns follow their headings. A line that has
@@ -40,6 +43,7 @@ final class PastedAttendance {
   private final List<String> lines;
   private final int headingLine;
   private final char delimiter;
+  private final Row headingRow;
 
   /** The id of the target column at each position, or an empty text. */
   private final List<String> columns = new ArrayList<>();
@@ -63,6 +67,7 @@ final class PastedAttendance {
             .filter(mark -> headings.indexOf(mark) >= 0)
             .findFirst()
             .orElse(',');
+    headingRow = row(headingLine, split(headings));
     columns.addAll(match(split(headings)));
     width = columns.size();
     Stream.of(ParticipantTarget.EMAIL, ParticipantTarget.MANAGER, ParticipantTarget.NAME)
@@ -94,7 +99,7 @@ final class PastedAttendance {
   }
 
   /** Returns the new participants. There is no preview, so one unreadable line refuses them all. */
-  List<Course.Participant> participants() {
+  List<Course.Participant> participants(Strictness strictness) {
     List<Row> rows =
         IntStream.range(headingLine, lines.size())
             .mapToObj(i -> row(i + 1, cells(lines.get(i))))
@@ -107,22 +112,28 @@ final class PastedAttendance {
         IntStream.range(0, columns.size())
             .boxed()
             .collect(Collectors.toMap(Sheet::columnLetter, columns::get));
+    boolean headed = columns.contains(ParticipantTarget.ATTENDED);
     ImportChoices.SheetChoice layout =
-        new ImportChoices.SheetChoice(Optional.of(true), Optional.of(0), Optional.of(byLetter));
+        new ImportChoices.SheetChoice(
+            Optional.of(true), Optional.of(headed ? headingLine : 0), Optional.of(byLetter));
     ImportPreview<Course.Participant> preview =
         TableImporter.preview(
-            table(rows), target, new ImportChoices(Map.of(1, layout), Map.of(), Set.of()));
+            table(headed ? Stream.concat(Stream.of(headingRow), rows.stream()).toList() : rows),
+            target,
+            new ImportChoices(Map.of(1, layout), Map.of(), Set.of()).under(strictness));
     List<String> errors = new ArrayList<>(preview.problems());
-    preview.leftOut().stream()
+    Stream.concat(
+            preview.leftOut().stream(),
+            preview.guesses().stream()
+                .filter(row -> row.message().endsWith(ImportRow.CELL_LEFT_OUT)))
+        .filter(row -> row.row() > headingLine)
+        .sorted(Comparator.comparingInt(ImportPreview.RowMessage::row))
         .filter(
             row ->
                 !Set.of(ParticipantRowParser.REPEATED, ParticipantRowParser.ABSENT)
                     .contains(row.message()))
         .limit(MAX_ERRORS)
-        .forEach(
-            row ->
-                errors.add(
-                    "Line " + row.row() + ": " + row.message().replaceAll("Column [A-Z]+: ", "")));
+        .forEach(row -> errors.add("Line " + row.row() + ": " + withoutPreview(row.message())));
     if (!errors.isEmpty()) {
       throw refusal(errors);
     }
@@ -130,6 +141,15 @@ final class PastedAttendance {
       throw refusal(List.of("Everyone in this list has already been added, or did not attend."));
     }
     return preview.parsedRows();
+  }
+
+  private static String withoutPreview(String message) {
+    return message
+        .replaceAll("Column [A-Z]+: ", "")
+        .replace(ImportRow.CELL_LEFT_OUT, "")
+        .replace(
+            ImportRow.MATCH_IT,
+            " Write “Attended” or “Did not attend”, or import the list as a file.");
   }
 
   private List<String> cells(String line) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.Value;
@@ -199,8 +200,8 @@ record ScrutinyAudit(
         cases,
         // Sorted, because the order of the draw would tell the business unit which case is meant.
         points.stream().distinct().sorted().collect(Collectors.joining("\n\n")),
-        text(answers, ScrutinyAuditEvent.FINDINGS),
-        text(answers, ScrutinyAuditEvent.CONCLUSIONS),
+        ReportText.stored(text(answers, ScrutinyAuditEvent.FINDINGS), answers),
+        ReportText.stored(text(answers, ScrutinyAuditEvent.CONCLUSIONS), answers),
         IntStream.rangeClosed(1, answers.size())
             .mapToObj(number -> text(answers, ScrutinyAuditEvent.RECOMMENDATION + number))
             .filter(text -> !text.isEmpty())

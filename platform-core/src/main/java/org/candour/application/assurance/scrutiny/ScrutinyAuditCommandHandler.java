@@ -14,6 +14,8 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.sections.PrintGaps;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.meetings.MatterFollowUp;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
@@ -24,6 +26,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.Owner;
@@ -37,7 +40,8 @@ import org.candour.engine.scrutiny.SamplingFrame;
 /** Handles the commands on one audit, within a transaction. */
 record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) {
 
-  private static final int MAX_RECOMMENDATIONS = 20;
+  private static final int MAX_RECOMMENDATIONS =
+      ReportEvent.ReportSectionSaved.MOST_RECOMMENDATIONS;
   private static final Pattern REFERENCE =
       Pattern.compile("\\b[A-Z][A-Z-]{1,40}-[0-9]{4}-[0-9]{4,}\\b");
 
@@ -226,11 +230,14 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
               "recommendations",
               "A report can have no more than " + MAX_RECOMMENDATIONS + " recommendations."));
     }
-    Map<String, Value> answers = new HashMap<>();
-    if (!tidy(command.findings()).equals(work.assembledFindings())) {
-      put(answers, ScrutinyAuditEvent.FINDINGS, command.findings());
-    }
-    put(answers, ScrutinyAuditEvent.CONCLUSIONS, command.conclusions());
+    ReportText findings = work.shownFindings().revised(command.findings(), command.markdown());
+    boolean followsWorksheets =
+        findings.equals(work.draftedFindings())
+            || findings.equals(ReportText.plain(work.assembledFindings()));
+    Map<String, Value> answers =
+        ScrutinyReport.answers(
+            followsWorksheets ? ReportText.EMPTY : findings,
+            work.conclusions().revised(command.conclusions(), command.markdown()));
     for (int index = 0; index < recommendations.size(); index++) {
       put(answers, ScrutinyAuditEvent.RECOMMENDATION + (index + 1), recommendations.get(index));
     }
@@ -267,6 +274,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
     }
     ScrutinyAuditEvent.ScrutinyReportSubmitted report = ScrutinyReport.assemble(audit, work);
     checkCitations(report.answers());
+    requirePrintable(ScrutinyReport.of(audit).orElseThrow());
 
     List<JournalEvent> events = new ArrayList<>(List.of(report));
     String review = audit.review().review();
@@ -336,5 +344,22 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
 
   static RollbackException refusal(Reason reason) {
     return RollbackException.refused(reason);
+  }
+
+  private void requirePrintable(ScrutinyReport report) {
+    List<Reason> reasons =
+        report.outline().stream()
+            .flatMap(
+                section ->
+                    PrintGaps.refusal(
+                        section.id(),
+                        section.heading(),
+                        report.printGaps(section),
+                        context.options().strictness())
+                        .stream())
+            .toList();
+    if (!reasons.isEmpty()) {
+      throw RollbackException.refused(reasons);
+    }
   }
 }

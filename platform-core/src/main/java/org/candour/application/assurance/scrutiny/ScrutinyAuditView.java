@@ -4,6 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.Markdown;
+import org.candour.application.common.sections.ReportText;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
@@ -61,10 +63,19 @@ public record ScrutinyAuditView(
       ScrutinyAuditEvent.ScrutinySampleTaken sample,
       List<Case> cases,
       String assembledFindings,
-      String findings,
-      String conclusions,
+      ReportText findings,
+      ReportText conclusions,
       List<String> recommendations,
       long revision) {
+
+    ReportText draftedFindings() {
+      return ReportText.markdown(Markdown.escape(assembledFindings));
+    }
+
+    /** Returns the saved findings, or else the points from the worksheets. */
+    public ReportText shownFindings() {
+      return findings.isEmpty() ? draftedFindings() : findings;
+    }
 
     public long count(CaseState state) {
       return cases.stream().filter(sampled -> sampled.state() == state).count();

@@ -8,11 +8,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PlainPassages;
 import org.candour.document.pdf.ReportStyle;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
@@ -26,7 +30,13 @@ import org.candour.engine.scrutiny.SamplingFrame;
  * An audit's report: the author's draft, or the version that was submitted. It gives totals and no
  * case references, because its readers may have no access to the cases.
  */
-public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Section> sections) {
+public record ScrutinyReport(
+    ScrutinyAuditView audit,
+    String period,
+    List<Section> sections,
+    ReportText findings,
+    ReportText conclusions,
+    List<String> letterhead) {
   public static final String SAMPLE = "sample";
   public static final String FINDINGS = "findings";
   public static final String CONCLUSIONS = "conclusions";
@@ -35,6 +45,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
   /** The ids of {@link #sections}, in order. */
   private static final List<String> IDS = List.of(SAMPLE, FINDINGS, CONCLUSIONS, RECOMMENDATIONS);
 
+  private static final String PURPOSE = "purpose";
   private static final String NONE = "None.";
   private static final String NOT_WRITTEN = "Not written yet.";
 
@@ -45,25 +56,44 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
       return Optional.of(
           of(
               view,
+              LetterheadService.texts(audit.request()),
               (ScrutinyAuditEvent.ScrutinyReportSubmitted) audit.submission().orElseThrow().event(),
               view.recommendations().stream()
                   .map(ScrutinyAuditView.Recommendation::text)
                   .toList()));
     }
-    return view.work().map(work -> of(view, assemble(audit, work), work.recommendations()));
+    return view.work()
+        .map(
+            work ->
+                of(
+                    view,
+                    LetterheadService.texts(audit.request()),
+                    assemble(audit, work),
+                    work.recommendations()));
+  }
+
+  /** An entry has one format, so both texts are stored as Markdown if either is. */
+  static Map<String, Value> answers(ReportText findings, ReportText conclusions) {
+    Map<String, ReportText> texts =
+        new HashMap<>(
+            Map.of(
+                ScrutinyAuditEvent.FINDINGS,
+                findings,
+                ScrutinyAuditEvent.CONCLUSIONS,
+                conclusions));
+    texts.values().removeIf(ReportText::isEmpty);
+    if (texts.values().stream().anyMatch(text -> text.format() == ReportText.Format.MARKDOWN)) {
+      texts.replaceAll((key, text) -> ReportText.markdown(text.asMarkdown()));
+    }
+    Map<String, Value> answers = new HashMap<>();
+    texts.forEach((key, text) -> answers.putAll(text.toAnswers(key)));
+    return answers;
   }
 
   /** Returns the draft as it would be submitted now. */
   static ScrutinyAuditEvent.ScrutinyReportSubmitted assemble(
       ScrutinyAudit audit, ScrutinyAuditView.Work work) {
-    Map<String, Value> answers = new HashMap<>();
-    String findings = work.findings().isEmpty() ? work.assembledFindings() : work.findings();
-    if (!findings.isEmpty()) {
-      answers.put(ScrutinyAuditEvent.FINDINGS, new Value.Text(findings));
-    }
-    if (!work.conclusions().isEmpty()) {
-      answers.put(ScrutinyAuditEvent.CONCLUSIONS, new Value.Text(work.conclusions()));
-    }
+    Map<String, Value> answers = answers(work.shownFindings(), work.conclusions());
     answers.put(
         ScrutinyAuditEvent.TOTALS,
         new Value.Rows(
@@ -83,6 +113,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
 
   private static ScrutinyReport of(
       ScrutinyAuditView view,
+      List<String> letterhead,
       ScrutinyAuditEvent.ScrutinyReportSubmitted report,
       List<String> recommendations) {
     String period = LondonTime.format(report.from()) + " to " + LondonTime.format(report.to());
@@ -97,14 +128,15 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
                           ScrutinyAudit.text(row, ScrutinyAuditEvent.LABEL),
                           ScrutinyAudit.text(row, ScrutinyAuditEvent.RESULT))));
     }
+    ReportText findings = text(report, ScrutinyAuditEvent.FINDINGS);
+    ReportText conclusions = text(report, ScrutinyAuditEvent.CONCLUSIONS);
     return new ScrutinyReport(
         view,
         period,
         List.of(
             new Section("Sample and results", totals),
-            Section.of("Findings", paragraphs(report, ScrutinyAuditEvent.FINDINGS), NONE),
-            Section.of(
-                "Conclusions", paragraphs(report, ScrutinyAuditEvent.CONCLUSIONS), NOT_WRITTEN),
+            Section.of("Findings", paragraphs(findings), NONE),
+            Section.of("Conclusions", paragraphs(conclusions), NOT_WRITTEN),
             Section.of(
                 "Recommendations",
                 IntStream.range(0, recommendations.size())
@@ -113,13 +145,24 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
                             new Section.Line(
                                 "Recommendation " + (index + 1), recommendations.get(index)))
                     .toList(),
-                NONE)));
+                NONE)),
+        findings,
+        conclusions,
+        letterhead);
   }
 
-  private static List<Section.Line> paragraphs(JournalEvent report, String key) {
-    return Stream.ofNullable(report.answers().get(key))
-        .flatMap(value -> ReportText.paragraphs(value.displayText()).stream())
-        .map(paragraph -> new Section.Line(paragraph.subheading(), paragraph.body()))
+  private static ReportText text(JournalEvent report, String key) {
+    return ReportText.stored(
+        report.answers().getOrDefault(key, new Value.Text("")).displayText(), report.answers());
+  }
+
+  private static List<Section.Line> paragraphs(ReportText text) {
+    return ReportText.plain(text.asPlain()).passages().stream()
+        .map(
+            passage ->
+                passage instanceof Passage.Answer answer
+                    ? new Section.Line(answer.question(), answer.text())
+                    : new Section.Line("", ((Passage.Words) passage).text()))
         .toList();
   }
 
@@ -139,13 +182,22 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
   /** Returns every section, including any that is empty. The first three follow the record. */
   public List<SectionedDocument.Section> outline() {
     List<SectionedDocument.Section> outline = new ArrayList<>();
-    outline.add(SectionedDocument.Section.headed("purpose", "Purpose").withText(purpose()));
-    outline.add(SectionedDocument.Section.headed("summary", "Summary").withText(summary()));
+    outline.add(
+        SectionedDocument.Section.headed(PURPOSE, "Purpose").withText(ReportText.plain(purpose())));
+    outline.add(
+        SectionedDocument.Section.headed("summary", "Summary")
+            .withText(ReportText.plain(summary())));
     for (String id : IDS) {
       Section section = section(id);
       outline.add(
           SectionedDocument.Section.headed(id, section.heading())
-              .with(id.equals(SAMPLE) ? List.of(asTable(section)) : asParagraphs(section)));
+              .with(
+                  switch (id) {
+                    case SAMPLE -> List.of(asTable(section));
+                    case FINDINGS -> findings.passages();
+                    case CONCLUSIONS -> conclusions.passages();
+                    default -> asParagraphs(section);
+                  }));
     }
     return outline;
   }
@@ -156,6 +208,35 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
         audit.type().name(),
         List.of(byline()),
         outline().stream().filter(section -> !section.passages().isEmpty()).toList());
+  }
+
+  /** Returns what cannot be printed in a section of the outline, or around the first. */
+  public List<SectionGap> printGaps(SectionedDocument.Section section) {
+    boolean editable =
+        audit.submitted().isEmpty()
+            && List.of(FINDINGS, CONCLUSIONS, RECOMMENDATIONS).contains(section.id());
+    List<SectionGap> gaps =
+        new ArrayList<>(
+            PrintGaps.in(
+                section,
+                editable
+                    ? section.passages().stream()
+                        .flatMap(PlainPassages::texts)
+                        .collect(Collectors.joining())
+                    : ""));
+    if (section.id().equals(PURPOSE)) {
+      gaps.addAll(PrintGaps.around(letterhead, Stream.of(audit.type().name(), byline())));
+    }
+    return gaps;
+  }
+
+  /** Describes what cannot be printed anywhere in it. */
+  public List<String> unprintable() {
+    return outline().stream()
+        .flatMap(
+            section ->
+                printGaps(section).stream().map(gap -> section.heading() + ": " + gap.text()))
+        .toList();
   }
 
   private String purpose() {
@@ -233,7 +314,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Sectio
 
   private static List<Passage> asParagraphs(Section section) {
     return written(section).stream()
-        .map(line -> new ReportText.Paragraph(line.label(), line.text()).toPassage())
+        .<Passage>map(line -> new Passage.Answer(line.label(), line.text()))
         .toList();
   }
 

@@ -23,6 +23,7 @@ import org.candour.application.common.imports.CellDateParser.Order;
 import org.candour.application.common.imports.CellTimeParser;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
+import org.candour.application.common.imports.YesOrNo;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
@@ -34,8 +35,6 @@ import org.candour.engine.family.SeenSubjects;
 final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
   static final String CHANGE_ORDER = " Correct them, or change “Dates have the month first”.";
 
-  private static final Set<String> YES = Set.of("yes", "y", "true", "1");
-  private static final Set<String> NO = Set.of("no", "n", "false", "0");
   private static final Set<String> NOT_KNOWN = Set.of("not known", "unknown", "n/k", "n/a", "?");
 
   /** Text meant as a clock time. Other text, such as "after school", is also a valid time. */
@@ -151,7 +150,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       }
       return Optional.of(date);
     } catch (CellDateParser.InvalidDateException invalid) {
-      row.reject(column, String.valueOf(invalid.getMessage()));
+      row.discard(column, String.valueOf(invalid.getMessage()));
       return Optional.empty();
     }
   }
@@ -177,20 +176,26 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       if (lower.equals("not known")) {
         return Optional.of(new Value.NotKnown());
       }
-      return Optional.of(
-          new Value.Text(field.id().equals(Chronology.TIME) ? time(row, field.id()) : text));
+      return Optional.of(field.id().equals(Chronology.TIME) ? time(row, field.id()) : text)
+          .filter(read -> !read.isEmpty())
+          .map(Value.Text::new);
     }
-    if (YES.contains(lower) || NO.contains(lower)) {
-      return Optional.of(new Value.YesNo(YES.contains(lower)));
+    Optional<Value> answer = YesOrNo.read(text).map(Value.YesNo::new);
+    if (answer.isPresent()) {
+      return answer;
     }
     if (NOT_KNOWN.contains(lower)) {
       return Optional.of(new Value.NotKnown());
     }
-    row.reject(
+    row.discard(
         field.id(),
-        field.id().equals(Chronology.SEEN) && subjects.several()
-            ? subjects.question(text)
-            : "Enter yes, no or not known for " + quote(field.label()) + ", or leave it blank.");
+        quote(text)
+            + " is not understood. "
+            + (field.id().equals(Chronology.SEEN) && subjects.several()
+                ? subjects.question(text)
+                : "Enter yes, no or not known for "
+                    + quote(field.label())
+                    + ", or leave it blank."));
     return Optional.empty();
   }
 
@@ -215,7 +220,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     Matcher clock = CLOCK.matcher(text);
     if (clock.matches()
         && (Integer.parseInt(clock.group(1)) > 23 || Integer.parseInt(clock.group(2)) > 59)) {
-      row.reject(column, quote(text) + " is not a real time. Write a time from 00:00 to 23:59.");
+      row.discard(column, quote(text) + " is not a real time. Write a time from 00:00 to 23:59.");
+      return "";
     }
     return CellTimeParser.parse(text).map(LocalTime::toString).orElse(text);
   }
@@ -271,7 +277,13 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
               quote(value.displayText())
                   + " is in the future. Write the date on which it happened.");
         }
-        part.field().validate(value).ifPresent(reason -> row.reject(id, reason.message()));
+        part.field()
+            .validate(value)
+            .ifPresent(
+                reason -> {
+                  row.discard(id, reason.message());
+                  entry.remove(id);
+                });
       }
     }
   }

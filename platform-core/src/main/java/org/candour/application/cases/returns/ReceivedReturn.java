@@ -192,10 +192,10 @@ public record ReceivedReturn(
         .answers()
         .forEach(
             answer ->
-                passages.add(
+                passages.addAll(
                     answer.events().isEmpty()
-                        ? new Passage.Answer(answer.label(), answer.text())
-                        : answer.table()));
+                        ? AnswerPassages.of(answer.label(), answer.text())
+                        : List.of(answer.table())));
     shareable.files().forEach(file -> passages.add(new Passage.Answer("Attached", file.name())));
     return new GeneratedPaper(
         "Return from " + agencyName() + ", " + view.reference(), "OFFICIAL-SENSITIVE", passages);

@@ -65,7 +65,8 @@ public record ReturnUpload(ReturnView view, HeldFile file, FormReading reading) 
       warnings.add("No question has been answered. Check that this is the completed form.");
     }
     if (!view.answers().isEmpty()) {
-      warnings.add("This will replace the answers that your agency has saved online.");
+      warnings.add(
+          "This will replace the answers and chronology events that your agency has saved online.");
     }
     warnings.addAll(reading.notes());
     return warnings;

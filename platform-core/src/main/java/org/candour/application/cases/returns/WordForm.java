@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
@@ -178,31 +179,41 @@ public record WordForm(
     if (field.parts().isEmpty()) {
       return new Passage.Table(field.label(), heads, List.of(List.of("")));
     }
-    List<String> titles = entryTitles.getOrDefault(field.id(), List.of());
-    int count = titles.isEmpty() ? Math.min(BLANK_ROWS, field.maxRows()) : titles.size();
+
     List<List<String>> rows = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
+    for (String title : rowTitles(field)) {
       List<String> row = new ArrayList<>(Collections.nCopies(heads.size(), ""));
-      row.set(0, titles.isEmpty() ? "Entry " + (i + 1) : titles.get(i));
+      row.set(0, title);
       rows.add(row);
     }
     return new Passage.Table(field.label(), heads, rows);
   }
 
-  /**
-   * The hint is in square brackets, which tell it from an answer even after the policy rewords it.
-   */
+  /** Returns what is printed at the start of each row of a repeating answer. */
+  List<String> rowTitles(Field field) {
+    List<String> titles = entryTitles.getOrDefault(field.id(), List.of());
+    return titles.isEmpty()
+        ? IntStream.rangeClosed(1, Math.min(BLANK_ROWS, field.maxRows()))
+            .mapToObj(n -> "Entry " + n)
+            .toList()
+        : titles;
+  }
+
   private String heading(Field field) {
-    String hint =
-        Stream.of(
-                condition(field),
-                field.hint().orElse(""),
-                WrittenAnswer.instruction(field),
-                field.none().map(none -> "Or write “" + none + "”.").orElse(""))
-            .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining(" "));
-    return TextInput.singleLine(field.label())
-        + (hint.isEmpty() ? "" : "\n[" + hint.replace(']', ')').replace('[', '(') + "]");
+    String hint = String.join(" ", hints(field));
+    return TextInput.singleLine(field.label()) + (hint.isEmpty() ? "" : "\n[" + hint + "]");
+  }
+
+  /** Returns the parts of the hint that is printed in square brackets under a question. */
+  List<String> hints(Field field) {
+    return Stream.of(
+            condition(field),
+            field.hint().orElse(""),
+            WrittenAnswer.instruction(field),
+            field.none().map(none -> "Or write “" + none + "”.").orElse(""))
+        .filter(text -> !text.isEmpty())
+        .map(text -> text.replace(']', ')').replace('[', '('))
+        .toList();
   }
 
   private String condition(Field field) {
@@ -223,7 +234,7 @@ public record WordForm(
             .collect(Collectors.joining("” or “", "Only for “", "”."));
   }
 
-  private List<String> columnHeadings(Field table) {
+  List<String> columnHeadings(Field table) {
     return table.parts().stream()
         .map(GroupSubfield::field)
         .map(

@@ -2,8 +2,12 @@ package org.candour.application.cases.returns;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportColumn;
-import org.candour.document.table.Cell;
-import org.candour.document.table.Row;
 import org.candour.document.table.Sheet;
-import org.candour.document.table.TableFile;
+import org.candour.document.table.TableCollector;
 import org.candour.document.text.DocumentText;
+import org.candour.document.text.Remarks;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.TextInput;
 
@@ -29,8 +32,15 @@ import org.candour.domain.form.TextInput;
  */
 final class WordFormMatcher {
   private static final Pattern NUMBERING = Pattern.compile("^\\s*(\\d{1,2}[.)]|•)\\s*");
-  private static final Pattern HINT = Pattern.compile("\\[[^\\]]*]");
+  private static final Pattern HINT = Pattern.compile("\\[([^\\]]*)]");
   private static final Pattern PAGE_NUMBER = Pattern.compile("(page ?)\\d*( ?of ?\\d*)?");
+
+  private static final Pattern BARE_PAGE_NUMBER = Pattern.compile("\\d{1,2}");
+  private static final String UNCOVERABLE =
+      "Some text is blacked out or may lie under a shape. Anyone who downloads the file can still uncover it.";
+
+  /** A logo or a sensitivity label in a header or footer is no part of a reply. */
+  private static final Set<String> LETTERHEAD = Set.of(Remarks.PICTURE, Remarks.TEXT_BOX);
 
   private final WordForm form;
   private final List<Field> boxes;
@@ -39,27 +49,55 @@ final class WordFormMatcher {
   /** The rows of cells in each box that was found. */
   private final Map<Field, List<List<String>>> written = new HashMap<>();
 
+  private final Map<Field, Set<String>> remarks = new LinkedHashMap<>();
+  private final Map<Field, String> overHints = new LinkedHashMap<>();
   private final List<Sheet> chronologies = new ArrayList<>();
   private final List<String> unplaced = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
 
+  private final Set<String> printed;
+
+  /** The question that was read last, which tells the user where something outside a box is. */
+  private Optional<Field> above = Optional.empty();
+
+  /** Whether text here answers that question, because its box is empty. */
+  private boolean belowEmptyBox;
+
   WordFormMatcher(WordForm form, LocalDate today) {
     this.form = form;
+    this.printed =
+        form.printedLines().stream().map(ImportColumn::normaliseValue).collect(Collectors.toSet());
     this.boxes = form.boxes();
     this.today = today;
   }
 
-  FormReading match(DocumentText text, TableFile tables, boolean hasReference) {
-    notes.addAll(tables.notes());
-    tables.sheets().stream().filter(table -> !table.rows().isEmpty()).forEach(this::readTable);
+  /** Reads a document, given a sheet for each table in its body. */
+  FormReading match(DocumentText text, List<Sheet> sheets, boolean hasReference) {
+    noteFeatures(text);
+    Iterator<Sheet> sheet = sheets.iterator();
+    for (DocumentText.Block block : text.body()) {
+      if (block instanceof DocumentText.Table table) {
+        readTable(table, sheet.next());
+      } else {
+        readParagraph(block);
+      }
+    }
+    overHints.forEach(this::readOverHint);
+    readMargins(text);
+
     if (form.fields().stream().noneMatch(written::containsKey)
         && !(hasReference && written.size() + chronologies.size() > 0)) {
-      return FormReading.nothing();
+      return hidesText(text) ? FormReading.nothing(UNCOVERABLE) : FormReading.nothing();
     }
     if (!hasReference) {
       notes.add("The form has no case reference. Check that it is about this case.");
     }
-    readParagraphs(text);
+    remarks.forEach(
+        (box, said) -> {
+          if (!form.fields().contains(box) && !form.response().equals(Optional.of(box))) {
+            note("In “" + box.label() + "”", said);
+          }
+        });
     Optional<WrittenChronology> chronology =
         form.chronology()
             .map(
@@ -86,52 +124,151 @@ final class WordFormMatcher {
         List.copyOf(notes));
   }
 
-  private void readTable(Sheet table) {
-    notes.addAll(table.notes());
+  private void noteFeatures(DocumentText text) {
+    if (text.has(DocumentText.Feature.TRACKED_CHANGES)) {
+      notes.add(TableCollector.TRACKED_CHANGES);
+    }
+    if (text.has(DocumentText.Feature.COMMENTS)) {
+      notes.add(TableCollector.COMMENTS);
+    }
+    if (hidesText(text)) {
+      notes.add(UNCOVERABLE);
+    }
+  }
+
+  private static boolean hidesText(DocumentText text) {
+    return text.has(DocumentText.Feature.BLACKED_OUT)
+        || text.has(DocumentText.Feature.COVERED_TEXT);
+  }
+
+  private void note(String place, Collection<String> said) {
+    said.forEach(remark -> notes.add(place + ": " + remark));
+  }
+
+  private void remark(Optional<Field> box, List<String> said) {
+    box.ifPresentOrElse(
+        found -> remarks.computeIfAbsent(found, key -> new LinkedHashSet<>()).addAll(said),
+        () ->
+            note(
+                above.map(last -> "Below “" + last.label() + "”").orElse("Above the questions"),
+                said));
+  }
+
+  private void readTable(DocumentText.Table table, Sheet sheet) {
+    belowEmptyBox = false;
     boolean isGroup =
-        boxHeaded(table.rows().get(0).cell(0).text())
+        boxHeaded(table.cells().get(0).get(0).text())
             .filter(box -> !box.parts().isEmpty())
             .isPresent();
-    if (!isGroup
-        && form.chronology()
-            .filter(field -> WrittenChronology.isOne(field, table, today))
-            .isPresent()) {
-      chronologies.add(table);
-      return;
-    }
+    form.chronology()
+        .filter(
+            field ->
+                !isGroup && !sheet.rows().isEmpty() && WrittenChronology.isOne(field, sheet, today))
+        .ifPresentOrElse(
+            field -> readChronology(field, table, sheet), () -> readBoxes(table, isGroup));
+  }
+
+  private void readChronology(Field field, DocumentText.Table table, Sheet sheet) {
+    chronologies.add(sheet);
+    above = Optional.of(field);
+    remark(above, sheet.notes());
+    sheet.rows().get(0).cells().forEach(heading -> remark(above, heading.remarks()));
+    readColumnHints(
+        field, table.cells().get(0).stream().map(DocumentText.TableCell::text).toList());
+  }
+
+  /** Lists anything that was typed over the hint under one of the form's column headings. */
+  private void readColumnHints(Field table, List<String> headings) {
+    List<String> own =
+        form.columnHeadings(table).stream()
+            .flatMap(String::lines)
+            .map(ImportColumn::normaliseValue)
+            .toList();
+    headings.stream()
+        .flatMap(heading -> heading.lines().skip(1))
+        .filter(line -> !line.isBlank() && !own.contains(ImportColumn.normaliseValue(line)))
+        .forEach(unplaced::add);
+  }
+
+  private void readBoxes(DocumentText.Table table, boolean isGroup) {
     List<List<String>> unknown = new ArrayList<>();
-    List<List<String>> current = unknown;
-    for (Row row : table.rows()) {
-      List<String> cells =
-          new ArrayList<>(row.cells().stream().map(cell -> textOf(cell, isGroup)).toList());
+    Optional<Field> current = Optional.empty();
+    List<String> previous = List.of();
+    for (List<DocumentText.TableCell> row : table.cells()) {
+      boolean first = previous.isEmpty();
+      List<String> cells = texts(row, previous);
       // Deleting the line between two boxes joins them into one table.
       Optional<Field> box =
           boxHeaded(cells.get(0))
               .filter(
                   found ->
-                      row.number() == 1
+                      first
                           || (!isGroup
                               && !written.containsKey(found)
-                              && isOnlyHeading(found, cells.get(0))));
-      if (box.isPresent() && hasSameColumns(box.get(), cells)) {
-        current = written.computeIfAbsent(box.get(), found -> new ArrayList<>());
-        cells.set(0, afterHeading(box.get(), cells.get(0)));
-        if (!box.get().parts().isEmpty()) {
-          continue;
-        }
+                              && isOnlyHeading(found, cells.get(0))))
+              .filter(found -> hasSameColumns(found, cells));
+      if (box.isPresent()) {
+        current = box;
+        above = box;
+        readHeading(box.get(), cells);
+      } else {
+        current.map(this::rowsOf).orElse(unknown).add(cells);
+        current.filter(group -> isGroup).ifPresent(group -> readRowTitle(group, cells.get(0)));
       }
-      current.add(cells);
+      previous = box.isPresent() ? List.of("") : cells;
+      remark(current, row.stream().flatMap(cell -> cell.remarks().stream()).toList());
     }
-    if (!join(unknown).isEmpty()) {
-      unplaced.add(join(unknown));
+    if (!BoxText.of(unknown).isEmpty()) {
+      unplaced.add(BoxText.of(unknown));
+    }
+    belowEmptyBox =
+        current.filter(box -> box.parts().isEmpty() && answer(box).text().isEmpty()).isPresent();
+  }
+
+  /** A title is no part of an entry, so one that the form did not print is listed. */
+  private void readRowTitle(Field group, String title) {
+    if (!title.isEmpty()
+        && form.rowTitles(group).stream()
+            .map(ImportColumn::normaliseValue)
+            .noneMatch(ImportColumn.normaliseValue(title)::equals)) {
+      unplaced.add(group.label() + ": " + title);
     }
   }
 
-  private String textOf(Cell cell, boolean repeatsMerged) {
-    if (cell.struck()) {
-      unplaced.add("Struck through: " + cell.text());
+  private List<List<String>> rowsOf(Field box) {
+    return written.computeIfAbsent(box, key -> new ArrayList<>());
+  }
+
+  /** A merged cell belongs to each row that it spans, if that row has text of its own. */
+  private List<String> texts(List<DocumentText.TableCell> row, List<String> previous) {
+    boolean used = row.stream().anyMatch(cell -> !cell.text().isEmpty());
+    List<String> texts = new ArrayList<>();
+    for (DocumentText.TableCell cell : row) {
+      cell.blocks().forEach(this::listStruck);
+      texts.add(
+          used && cell.continued() && texts.size() < previous.size()
+              ? previous.get(texts.size())
+              : BoxText.of(cell));
     }
-    return cell.struck() || (cell.merged() && !repeatsMerged) ? "" : cell.text();
+    return texts;
+  }
+
+  private void listStruck(DocumentText.Block block) {
+    if (block instanceof DocumentText.Paragraph paragraph && !paragraph.struck().isEmpty()) {
+      unplaced.add("Struck through: " + paragraph.struck());
+    }
+  }
+
+  private void readHeading(Field box, List<String> cells) {
+    List<List<String>> rows = rowsOf(box);
+    String typed = afterHeading(box, cells.get(0));
+    List<String> others = cells.subList(1, cells.size());
+    if (box.parts().isEmpty()) {
+      rows.add(Stream.concat(Stream.of(typed), others.stream()).toList());
+    } else {
+      Stream.of(typed).filter(text -> !text.isEmpty()).forEach(unplaced::add);
+      readColumnHints(box, others);
+    }
   }
 
   /** Entries are read by position, so a table whose columns have changed is left to the user. */
@@ -165,63 +302,104 @@ final class WordFormMatcher {
   }
 
   /** Returns what was typed beside a question, or ended up there when its cells were merged. */
-  private static String afterHeading(Field box, String cell) {
+  private String afterHeading(Field box, String cell) {
     String sameLine =
         isOnlyHeading(box, cell) ? "" : firstLine(cell).substring(box.label().length());
     String below = cell.lines().skip(1).collect(Collectors.joining("\n"));
     Matcher hint = HINT.matcher(below);
-    return (sameLine + "\n" + (hint.lookingAt() ? below.substring(hint.end()) : below)).strip();
+    if (hint.lookingAt()) {
+      String typed = hint.group(1).replaceAll("\\h+", " ");
+      for (String own : form.hints(box)) {
+        typed = typed.replace(own.strip().replaceAll("\\h+", " "), "");
+      }
+      if (!typed.isBlank()) {
+        overHints.merge(box, typed.strip(), (one, other) -> one + "\n" + other);
+      }
+      below = below.substring(hint.end());
+    }
+    return (sameLine + "\n" + below).strip();
+  }
+
+  /** Other words in a hint's brackets may be an older hint, so they never add to an answer. */
+  private void readOverHint(Field box, String typed) {
+    if (box.parts().isEmpty() && answer(box).text().isEmpty()) {
+      rowsOf(box).add(List.of(typed));
+      remark(
+          Optional.of(box),
+          List.of("These words were in place of the hint. Check that they are an answer."));
+    } else {
+      unplaced.add("In place of the hint for “" + box.label() + "”: " + typed);
+    }
   }
 
   /** Text under an empty box is taken as its answer. Any other is reported. */
-  private void readParagraphs(DocumentText text) {
-    Set<String> printed =
-        form.printedLines().stream().map(ImportColumn::normaliseValue).collect(Collectors.toSet());
-    Optional<Field> emptyBox = Optional.empty();
-    for (DocumentText.Block block : text.blocks()) {
-      if (block instanceof DocumentText.Table table) {
-        emptyBox =
-            boxHeaded(table.rows().get(0).get(0))
-                .filter(
-                    box ->
-                        table.rows().size() == 1
-                            && box.parts().isEmpty()
-                            && answer(box).text().isEmpty());
-        continue;
+  private void readParagraph(DocumentText.Block block) {
+    Optional<Field> answered = Optional.empty();
+    for (String line : block.text().lines().filter(found -> !found.isBlank()).toList()) {
+      belowEmptyBox &= !isPrinted(line) && block instanceof DocumentText.Paragraph;
+      if (belowEmptyBox) {
+        answered = above;
+        rowsOf(above.orElseThrow()).add(List.of(line));
+        remark(above, List.of("The text below the box is read as its answer."));
+      } else if (!isPrinted(line)) {
+        unplaced.add(line);
       }
-      for (String line : block.text().lines().filter(found -> !found.isBlank()).toList()) {
-        String words = ImportColumn.normaliseValue(line);
-        if (printed.contains(words) || PAGE_NUMBER.matcher(words).matches()) {
-          emptyBox = Optional.empty();
-        } else if (emptyBox.isPresent() && block instanceof DocumentText.Paragraph) {
-          written.computeIfAbsent(emptyBox.get(), box -> new ArrayList<>()).add(List.of(line));
-          notes.add(
-              "The text below the box for “" + emptyBox.get().label() + "” is read as its answer.");
-        } else {
-          emptyBox = Optional.empty();
-          unplaced.add(line);
-        }
+    }
+    listStruck(block);
+    // a picture above the first question is a logo, as it is in a header
+    remark(
+        answered,
+        block.remarks().stream()
+            .filter(said -> above.isPresent() || !said.equals(Remarks.PICTURE))
+            .toList());
+  }
+
+  private void readMargins(DocumentText text) {
+    Set<DocumentText.Block> body = new HashSet<>(text.body());
+    for (DocumentText.Block block : new LinkedHashSet<>(text.blocks())) {
+      if (!body.contains(block)) {
+        block
+            .text()
+            .lines()
+            .filter(
+                line ->
+                    !line.isBlank()
+                        && !isPrinted(line)
+                        && !BARE_PAGE_NUMBER.matcher(line).matches())
+            .forEach(unplaced::add);
+        note(
+            "In a header, footer or footnote",
+            block.remarks().stream().filter(said -> !LETTERHEAD.contains(said)).toList());
       }
     }
   }
 
-  private WrittenAnswer answer(Field field) {
-    List<List<String>> rows = written.getOrDefault(field, List.of());
-    return field.parts().isEmpty()
-        ? WrittenAnswer.of(field, join(rows), today)
-        : WrittenAnswer.ofRows(
-            field,
-            rows.stream()
-                .filter(row -> row.size() > 1)
-                .map(row -> row.subList(1, row.size()))
-                .toList(),
-            today);
+  private boolean isPrinted(String line) {
+    String words = ImportColumn.normaliseValue(line);
+    return printed.contains(words) || PAGE_NUMBER.matcher(words).matches();
   }
 
-  private static String join(List<List<String>> rows) {
-    return rows.stream()
-        .map(row -> row.stream().filter(cell -> !cell.isBlank()).collect(Collectors.joining(" | ")))
-        .filter(row -> !row.isEmpty())
-        .collect(Collectors.joining("\n"));
+  private WrittenAnswer answer(Field field) {
+    List<List<String>> rows = written.getOrDefault(field, List.of());
+    WrittenAnswer answer =
+        field.parts().isEmpty()
+            ? WrittenAnswer.of(field, BoxText.of(rows), today)
+            : WrittenAnswer.ofRows(
+                field,
+                rows.stream()
+                    .map(WordFormMatcher::entry)
+                    .filter(cells -> !cells.isEmpty())
+                    .toList(),
+                today);
+    return answer.with(remarks.getOrDefault(field, Set.of()));
+  }
+
+  /** Returns the cells after an entry's title, up to the last that has text. */
+  private static List<String> entry(List<String> row) {
+    int end = row.size();
+    while (end > 1 && row.get(end - 1).isBlank()) {
+      end--;
+    }
+    return row.subList(1, end);
   }
 }

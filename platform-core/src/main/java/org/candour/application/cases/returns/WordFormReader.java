@@ -9,9 +9,11 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.document.table.Sheet;
 import org.candour.document.table.TableFile;
+import org.candour.document.table.TableLimits;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.document.text.DocumentText;
 import org.candour.document.text.DocumentText.Feature;
+import org.candour.document.text.FileTables;
 import org.candour.document.upload.UploadReader;
 import org.candour.document.worker.FileContent;
 import org.candour.document.worker.UnreadableFileException;
@@ -58,27 +60,25 @@ public record WordFormReader(WordForm form, UploadReader worker, LocalDate today
       return new Outcome.Done<>(
           FormReading.nothing("Its text could not be read. Check that the file opens."));
     } catch (UnreadableTableException unreadable) {
-      return unreadable.problem().equals(UploadReader.BUSY)
-          ? refused(UploadReader.BUSY, UploadReader.TRY_AGAIN)
-          : new Outcome.Done<>(FormReading.nothing());
+      return new Outcome.Done<>(FormReading.nothing(TOO_LONG));
     } catch (IOException busy) {
       return refused(UploadReader.BUSY, UploadReader.TRY_AGAIN);
     }
   }
 
   private FormReading answers(FileContent file, DocumentText text, boolean hasReference)
-      throws IOException, UnreadableTableException {
-    if (text.has(Feature.BLACKED_OUT) || text.has(Feature.SHAPE_IN_FRONT)) {
+      throws UnreadableTableException {
+    if (text.has(Feature.SHAPE_IN_FRONT)) {
       return FormReading.nothing(
-          "Some text is blacked out or lies under a shape, and reading the answers could reveal it. Anyone who downloads the file can still uncover it.");
+          "Some text may lie under a shape, and reading the answers could reveal it. Anyone who downloads the file can still uncover it.");
     }
     if (file.length() > ImportSource.MAX_BYTES || text.has(Feature.TRUNCATED)) {
       return FormReading.nothing(TOO_LONG);
     }
-    TableFile tables = worker.tables(file.bytes());
+    TableFile tables = FileTables.of(text, TableLimits.DEFAULT);
     return tables.unreadSheets() > 0 || tables.sheets().stream().anyMatch(Sheet::truncated)
         ? FormReading.nothing(TOO_LONG)
-        : new WordFormMatcher(form, today).match(text, tables, hasReference);
+        : new WordFormMatcher(form, today).match(text, tables.sheets(), hasReference);
   }
 
   private static Outcome<FormReading> refused(String problem, String remedy) {

@@ -2,6 +2,7 @@ package org.candour.application.cases.returns;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,21 @@ import org.candour.domain.time.LondonTime;
  *
  * @param value empty if it is blank or could not be read
  * @param problem why it could not be read; otherwise empty
+ * @param remarks how the text differs from what its box shows
  */
-public record WrittenAnswer(Field field, String text, Optional<Value> value, String problem) {
+public record WrittenAnswer(
+    Field field, String text, Optional<Value> value, String problem, List<String> remarks) {
   private static final Set<String> NOT_KNOWN = Set.of("not known", "unknown", "n k", "don t know");
   private static final Map<String, Boolean> YES_OR_NO =
       Map.of("yes", true, "y", true, "no", false, "n", false);
+
+  private WrittenAnswer(Field field, String text, Optional<Value> value, String problem) {
+    this(field, text, value, problem, List.of());
+  }
+
+  WrittenAnswer with(Collection<String> remarks) {
+    return new WrittenAnswer(field, text, value, problem, List.copyOf(remarks));
+  }
 
   /** Says how to write an answer that can be read; empty for free text. */
   static String instruction(Field field) {

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.TableImporter;
 import org.candour.document.table.Cell;
 import org.candour.document.table.Row;
@@ -99,8 +100,11 @@ public record WrittenChronology(
       Map<Integer, String> messages = messages(preview);
       for (Row row : table.rows()) {
         if (row.number() > layout.headingRow()) {
-          Optional<ChronologyTarget.Entry> entry = Optional.ofNullable(taken.get(row.number()));
           String message = messages.getOrDefault(row.number(), "");
+          // The user can correct a cell here, so none is left out.
+          Optional<ChronologyTarget.Entry> entry =
+              Optional.ofNullable(taken.get(row.number()))
+                  .filter(read -> !message.contains(ImportRow.CELL_LEFT_OUT));
           events.add(
               new Event(
                   prefix + row.number(),
@@ -114,6 +118,7 @@ public record WrittenChronology(
                   COLUMN
                       .matcher(message)
                       .replaceAll("")
+                      .replace(ImportRow.CELL_LEFT_OUT, "")
                       .replace(ChronologyRowParser.CHANGE_ORDER, " Write the month in words."),
                   entry.isPresent() && !seen.add(entry.get())));
         }

@@ -14,7 +14,12 @@ public sealed interface PeriodReportCommand extends Command {
    */
   @Stored("WriteReportSection")
   @CommandLabel("Write a section of a report")
-  record WriteSection(String section, String text, long revision) implements PeriodReportCommand {}
+  record WriteSection(String section, String text, long revision, boolean markdown)
+      implements PeriodReportCommand {
+    public WriteSection(String section, String text, long revision) {
+      this(section, text, revision, false);
+    }
+  }
 
   /** Asks a person to write a section, in place of anyone asked before. */
   @Stored("RequestReportSection")

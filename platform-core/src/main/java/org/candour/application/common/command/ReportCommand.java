@@ -20,6 +20,7 @@ public sealed interface ReportCommand extends Command {
    * @param revision the revision that the text is based on; a later one makes the command fail
    * @param answers to the section's questions, by id; those left out are kept, and a blank clears
    *     one
+   * @param recommendations the whole list; empty to leave it as it is
    */
   @Stored("SaveReportSection")
   @CommandLabel("Save a section of a report")
@@ -28,7 +29,9 @@ public sealed interface ReportCommand extends Command {
       String section,
       Optional<String> text,
       long revision,
-      Map<String, String> answers)
+      Map<String, String> answers,
+      boolean markdown,
+      Optional<List<String>> recommendations)
       implements ReportCommand {
     public SaveReportSection {
       answers = answers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(answers));
@@ -36,6 +39,25 @@ public sealed interface ReportCommand extends Command {
 
     public SaveReportSection(String review, String section, Optional<String> text, long revision) {
       this(review, section, text, revision, Map.of());
+    }
+
+    public SaveReportSection(
+        String review,
+        String section,
+        Optional<String> text,
+        long revision,
+        Map<String, String> answers) {
+      this(review, section, text, revision, answers, false);
+    }
+
+    public SaveReportSection(
+        String review,
+        String section,
+        Optional<String> text,
+        long revision,
+        Map<String, String> answers,
+        boolean markdown) {
+      this(review, section, text, revision, answers, markdown, Optional.empty());
     }
   }
 

@@ -46,8 +46,17 @@ public sealed interface ScrutinyAuditCommand extends Command {
   @Stored("SaveScrutinyReport")
   @CommandLabel("Save a scrutineer’s draft report")
   record SaveScrutinyReport(
-      String findings, String conclusions, List<String> recommendations, long revision)
-      implements ScrutinyAuditCommand {}
+      String findings,
+      String conclusions,
+      List<String> recommendations,
+      long revision,
+      boolean markdown)
+      implements ScrutinyAuditCommand {
+    public SaveScrutinyReport(
+        String findings, String conclusions, List<String> recommendations, long revision) {
+      this(findings, conclusions, recommendations, revision, false);
+    }
+  }
 
   /**
    * Submits the draft, provided that this is its latest revision.

@@ -43,7 +43,7 @@ public record DistinctiveSearch(CaseIdentifiers identifiers) {
     boolean everyday = EverydayWords.contains(first) && EverydayWords.contains(last);
     Stream<Hit> written =
         Stream.of(
-                PersonName.of(name).words(),
+                PersonName.sought(name).words(),
                 parts,
                 List.of(first, parts.get(1)),
                 List.of(first, last),

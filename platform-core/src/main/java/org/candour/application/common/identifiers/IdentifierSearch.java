@@ -27,16 +27,13 @@ public final class IdentifierSearch {
   /** The pairs that fonts draw as one glyph, for which a PDF may store any other character. */
   private static final Pattern LIGATURE = Pattern.compile("(?<=.)(?:tti|ff[il]|t[itf]|f[filt])");
 
-  /** What is entered in place of a name, or beside one. */
-  private static final Set<String> NOT_NAMES =
-      Set.of(
-          ("not known unknown unborn unnamed none baby child adult infant mother father mum dad"
-                  + " partner aka nee also as formerly previously name")
-              .split(" "));
-
   private final Map<List<String>, IdentifierKind> phrases = new LinkedHashMap<>();
   private final Set<String> joinedNames = new LinkedHashSet<>();
   private final Set<String> nameParts = new LinkedHashSet<>();
+
+  /** The other words beside a name. They count where they have a capital within a sentence. */
+  private final Set<String> asideWords = new LinkedHashSet<>();
+
   private final Map<Pattern, IdentifierKind> patterns = new LinkedHashMap<>();
 
   public IdentifierSearch(CaseIdentifiers identifiers) {
@@ -63,8 +60,8 @@ public final class IdentifierSearch {
   static List<String> partsOf(String name) {
     String named =
         name.matches("(A|An|The) \\p{Ll}.*") ? name.replaceAll("^\\w+| \\p{Ll}\\S*", "") : name;
-    return PersonName.of(named).parts().stream()
-        .filter(part -> !NOT_NAMES.contains(part) && !part.matches("\\d+"))
+    return PersonName.sought(named).parts().stream()
+        .filter(part -> !PersonName.NOT_NAMES.contains(part) && !part.matches("\\d+"))
         .toList();
   }
 
@@ -77,6 +74,7 @@ public final class IdentifierSearch {
   private void addName(String name) {
     List<String> parts = partsOf(name);
     nameParts.addAll(parts);
+    asideWords.addAll(PersonName.asideWords(name));
     parts.forEach(this::addWithLigatures);
     if (parts.size() > 1) {
       String first = parts.get(0);
@@ -116,6 +114,18 @@ public final class IdentifierSearch {
           .filter(at -> !EverydayWords.isUse(part, text, at))
           .forEach(at -> hits.add(new Hit(at.start(), at.end(), IdentifierKind.NAME)));
     }
+    asideWords.stream()
+        .filter(word -> !nameParts.contains(word))
+        .flatMap(
+            word ->
+                words.findWord(word).stream()
+                    .filter(
+                        at ->
+                            Character.isUpperCase(text.charAt(at.start()))
+                                && text.substring(Math.max(0, at.start() - 2), at.start())
+                                    .matches("[\\p{L}\\d,] ")
+                                && !EverydayWords.isUse(word, text, at)))
+        .forEach(at -> hits.add(new Hit(at.start(), at.end(), IdentifierKind.NAME)));
     patterns.forEach(
         (pattern, kind) ->
             pattern

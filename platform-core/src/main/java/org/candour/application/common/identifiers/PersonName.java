@@ -3,6 +3,8 @@ package org.candour.application.common.identifiers;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.engine.matching.WordIndex;
 
@@ -19,10 +21,60 @@ public record PersonName(List<String> words) {
   /** Reviews use pseudonyms such as "Child Aspen". */
   private static final Set<String> PSEUDONYM_PREFIXES = Set.of("child", "baby", "adult");
 
+  /** What is entered in place of a name, or beside one. */
+  static final Set<String> NOT_NAMES =
+      Set.of(
+          ("not known unknown unborn unnamed none baby child adult infant mother father mum dad"
+                  + " partner aka nee also as formerly previously name")
+              .split(" "));
+
+  /** What is in brackets, or follows a comma or dash. */
+  private static final Pattern ASIDE = Pattern.compile("[(\\[][^)\\]]*|(?:,| [-–—] )[^(\\[]*");
+
+  private static final Pattern CAPITALISED_NAME =
+      Pattern.compile("\\p{Lu}\\S* \\S*\\p{Lu}|\\p{Lu}\\S* ?[(\\[]");
+
   public static PersonName of(String typed) {
     List<String> words = SearchNormaliser.terms(typed.replace('.', ' '));
     boolean titled = words.size() > 1 && TITLES.contains(words.get(0));
     return new PersonName(titled ? words.subList(1, words.size()) : words);
+  }
+
+  /**
+   * Someone who gives a name its capitals gives them to the names in an aside too, so its other
+   * words are dropped. A lone word stays, because it may be a nickname.
+   */
+  private static String withoutAsides(String typed) {
+    return ASIDE
+        .matcher(typed)
+        .replaceAll(
+            aside -> {
+              boolean prose =
+                  CAPITALISED_NAME.matcher(typed).region(0, aside.start() + 1).find()
+                      && SearchNormaliser.terms(aside.group()).stream()
+                              .filter(word -> !NOT_NAMES.contains(word))
+                              .count()
+                          > 1;
+              return Matcher.quoteReplacement(
+                  prose
+                      ? aside
+                          .group()
+                          .replaceAll("(?<![\\p{L}\\p{M}'’-])[\\p{Ll}\\p{M}'’-]++(?!\\p{L})", "")
+                      : aside.group());
+            });
+  }
+
+  /** Returns the name to look for in text, without a note such as "(lives with her sister)". */
+  public static PersonName sought(String typed) {
+    return of(withoutAsides(typed));
+  }
+
+  /** Returns the words that {@link #sought} drops, any of which may still be a name. */
+  static List<String> asideWords(String typed) {
+    List<String> kept = sought(typed).words();
+    return of(typed).parts().stream()
+        .filter(word -> !kept.contains(word) && !NOT_NAMES.contains(word))
+        .toList();
   }
 
   /** Whether there is enough of it to match: at least two letters or digits in a row. */

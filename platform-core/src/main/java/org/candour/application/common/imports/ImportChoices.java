@@ -1,8 +1,10 @@
 package org.candour.application.common.imports;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.engine.validation.Strictness;
 
 /**
  * What the user chose in the preview. Anything left open is remembered from an earlier import, or
@@ -11,15 +13,24 @@ import java.util.Set;
  * @param sheets by one-based sheet number
  * @param values the id of the value that each text maps to; empty to leave its rows out
  * @param options the ids of the selected options
+ * @param releasedWords whether {@link ReleasedWords} supplies default matches
  */
 public record ImportChoices(
-    Map<Integer, SheetChoice> sheets, Map<ColumnText, String> values, Set<String> options) {
+    Map<Integer, SheetChoice> sheets,
+    Map<ColumnText, String> values,
+    Set<String> options,
+    boolean releasedWords) {
   public static final ImportChoices NONE = new ImportChoices(Map.of(), Map.of(), Set.of());
 
   public ImportChoices {
     sheets = Map.copyOf(sheets);
     values = Map.copyOf(values);
     options = Set.copyOf(options);
+  }
+
+  public ImportChoices(
+      Map<Integer, SheetChoice> sheets, Map<ColumnText, String> values, Set<String> options) {
+    this(sheets, values, options, false);
   }
 
   /**
@@ -49,5 +60,18 @@ public record ImportChoices(
     public ColumnText(String column, String text) {
       this(column, text, 0);
     }
+  }
+
+  public ImportChoices with(ImportOption option) {
+    Set<String> selected = new HashSet<>(options);
+    selected.add(option.id());
+    return new ImportChoices(sheets, values, selected, releasedWords);
+  }
+
+  /** A released client gets default matches, and is told about leavers but not asked. */
+  public ImportChoices under(Strictness strictness) {
+    return strictness == Strictness.FULL
+        ? this
+        : new ImportChoices(sheets, values, options, true).with(ImportOption.NO_LEAVERS);
   }
 }

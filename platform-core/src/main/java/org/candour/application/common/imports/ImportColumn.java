@@ -33,6 +33,10 @@ public record ImportColumn(
     return new ImportColumn(id, label, false, List.of(aliases), false, List.of());
   }
 
+  public ImportColumn withValues(ImportOption... fixed) {
+    return new ImportColumn(id, label, required, aliases, combinable, List.of(fixed));
+  }
+
   /** Returns how well a normalised heading matches, 0 being best, or -1 if it does not. */
   int rank(String heading) {
     List<String> names =

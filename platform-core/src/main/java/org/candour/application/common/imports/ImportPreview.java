@@ -2,6 +2,7 @@ package org.candour.application.common.imports;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What an import would do. Every row with text is either taken or left out.
@@ -10,6 +11,7 @@ import java.util.Set;
  * @param guesses what was assumed or ignored in rows that are taken
  * @param notes what was assumed or ignored in the whole file
  * @param problems why nothing can be saved until the user changes the choices or the file
+ * @param leaverSigns what was not understood in a file that gives people access
  */
 public record ImportPreview<T>(
     List<ImportColumn> columns,
@@ -22,7 +24,8 @@ public record ImportPreview<T>(
     List<RowMessage> leftOut,
     List<RowMessage> guesses,
     List<String> notes,
-    List<String> problems) {
+    List<String> problems,
+    List<String> leaverSigns) {
 
   /**
    * How a sheet is read.
@@ -58,8 +61,14 @@ public record ImportPreview<T>(
    *
    * @param value the id of the value that it maps to, or empty if none is chosen
    * @param sheet the number of the sheet for which it is matched, or 0 for the whole file
+   * @param suggested whether the value is a default that no one chose and the text does not name
    */
-  public record ValueMatch(String column, String text, int rows, String value, int sheet) {
+  public record ValueMatch(
+      String column, String text, int rows, String value, int sheet, boolean suggested) {
+    ImportChoices.ColumnText key() {
+      return new ImportChoices.ColumnText(column, text, sheet);
+    }
+
     /** Returns the colour as #RRGGBB if the text describes a fill colour; otherwise empty. */
     public String colour() {
       return FillColour.codeIn(text);
@@ -79,17 +88,52 @@ public record ImportPreview<T>(
   public record Taken<T>(String sheet, int row, T parsed, List<String> cells) {}
 
   /** A sentence about one row. */
-  public record RowMessage(String sheet, int row, String message) {}
+  public record RowMessage(String sheet, int row, String message) {
+    public boolean isAbout(Taken<?> taken) {
+      return row == taken.row() && sheet.equals(taken.sheet());
+    }
+  }
 
   public int rowsRead() {
     return sheets.stream().mapToInt(SheetMatch::rowsRead).sum();
   }
 
+  /** Whether the user has still to say that none of the {@link #leaverSigns} marks a leaver. */
+  public boolean asksAboutLeavers() {
+    return !leaverSigns.isEmpty() && !selectedOptions.contains(ImportOption.NO_LEAVERS.id());
+  }
+
   public boolean canSave() {
+    return hasRowsToSave() && !asksAboutLeavers();
+  }
+
+  public boolean hasRowsToSave() {
     return problems.isEmpty() && !taken.isEmpty();
   }
 
   public List<T> parsedRows() {
     return taken.stream().map(Taken::parsed).toList();
+  }
+
+  /** Whether there are rows to save, or may be once the values are matched. */
+  public boolean offersSaving() {
+    return hasRowsToSave()
+        || (problems.isEmpty() && values.stream().anyMatch(match -> match.value().isEmpty()));
+  }
+
+  /**
+   * Whether it leaves out, asks, assumes or remarks on anything that an earlier preview did not.
+   */
+  public boolean hasNewsSince(ImportPreview<?> seen) {
+    Set<ImportChoices.ColumnText> asked =
+        seen.values().stream().map(ValueMatch::key).collect(Collectors.toSet());
+    return !seen.problems().containsAll(problems)
+        || !Set.copyOf(seen.leftOut()).containsAll(leftOut)
+        || !Set.copyOf(seen.guesses()).containsAll(guesses)
+        || !Set.copyOf(seen.leaverSigns()).containsAll(leaverSigns)
+        || values.stream()
+            .anyMatch(
+                match ->
+                    (match.value().isEmpty() || match.suggested()) && !asked.contains(match.key()));
   }
 }

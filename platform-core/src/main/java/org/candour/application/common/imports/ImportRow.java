@@ -2,6 +2,7 @@ package org.candour.application.common.imports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,12 @@ import org.candour.domain.form.TextInput;
  * A row as a target's parser sees it: by target column, with a place for rejections and guesses.
  */
 public final class ImportRow {
+  /** Ends the remark about a cell that is not imported. */
+  public static final String CELL_LEFT_OUT = " Only this cell is left out.";
+
+  /** Ends the reason for leaving out a row with a value that is not matched. */
+  public static final String MATCH_IT = " Select what it means under “Match the values”.";
+
   /** What people type in a cell that has no value. */
   private static final Set<String> DASHES = Set.of("-", "–", "—", "--");
 
@@ -29,11 +36,21 @@ public final class ImportRow {
   private final int sheet;
   private final String sheetName;
   private final SheetLayout layout;
+  private final List<ImportColumn> columns;
   private final ValueMatcher values;
+  private final Set<Integer> discarded = new HashSet<>();
   private final List<String> rejections = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
   private final List<String> guesses = new ArrayList<>();
 
-  ImportRow(Row row, int sheet, String sheetName, SheetLayout layout, ValueMatcher values) {
+  ImportRow(
+      Row row,
+      int sheet,
+      String sheetName,
+      SheetLayout layout,
+      List<ImportColumn> columns,
+      ValueMatcher values) {
+    this.columns = columns;
     this.row = row;
     this.sheet = sheet;
     this.sheetName = sheetName;
@@ -66,28 +83,48 @@ public final class ImportRow {
 
   /** Returns the cell for a target column, which is empty if the sheet has no such column. */
   public Cell cell(String column) {
-    return layout.positionsOf(column).stream().findFirst().map(row::cell).orElse(Cell.EMPTY);
+    return layout.positionsOf(column).stream().findFirst().map(this::cellAt).orElse(Cell.EMPTY);
+  }
+
+  private Cell cellAt(int position) {
+    return discarded.contains(position) ? Cell.EMPTY : row.cell(position);
+  }
+
+  /** Returns a column's cell as it was written, even if it is discarded. */
+  public Optional<HeadedText> headed(String column) {
+    return layout.positionsOf(column).stream().findFirst().map(this::headedAt);
+  }
+
+  Optional<HeadedText> unmatched(ImportColumn column) {
+    return unmatchedPosition(column).map(this::headedAt);
+  }
+
+  private HeadedText headedAt(int position) {
+    Cell cell = row.cell(position);
+    return new HeadedText(
+        layout.heading(position),
+        oneLine(text(cell)) + (cell.struck() && !cell.isBlank() ? " (struck through)" : ""));
   }
 
   /** Returns the displayed text. Where columns are combined, later ones follow their headings. */
   public String text(String column) {
     List<Integer> positions = layout.positionsOf(column);
     if (positions.size() < 2) {
-      return positions.isEmpty() ? "" : text(row.cell(positions.get(0)));
+      return positions.isEmpty() ? "" : text(cellAt(positions.get(0)));
     }
     return positions.stream()
-        .filter(position -> !text(row.cell(position)).isEmpty())
+        .filter(position -> !text(cellAt(position)).isEmpty())
         .map(
             position ->
                 position.equals(positions.get(0)) || layout.heading(position).isEmpty()
-                    ? text(row.cell(position))
-                    : layout.heading(position) + ": " + text(row.cell(position)))
+                    ? text(cellAt(position))
+                    : layout.heading(position) + ": " + text(cellAt(position)))
         .collect(Collectors.joining("\n"));
   }
 
   /** Returns the text of each of the columns that are combined, without their headings. */
   public List<String> texts(String column) {
-    return layout.positionsOf(column).stream().map(position -> text(row.cell(position))).toList();
+    return layout.positionsOf(column).stream().map(position -> text(cellAt(position))).toList();
   }
 
   static String text(Cell cell) {
@@ -102,7 +139,7 @@ public final class ImportRow {
 
   /** Returns the line under the heading that best fits a column, among those not imported. */
   public String unmatchedLine(ImportColumn column) {
-    return unmatchedPosition(column).map(position -> oneLine(text(row.cell(position)))).orElse("");
+    return unmatchedPosition(column).map(position -> oneLine(text(cellAt(position)))).orElse("");
   }
 
   private Optional<Integer> unmatchedPosition(ImportColumn column) {
@@ -139,6 +176,52 @@ public final class ImportRow {
    */
   public Optional<String> valueInSheet(String column, String text, String suggestion) {
     return values.match(column, text, sheet, sheetName, suggestion);
+  }
+
+  /**
+   * Returns the id that a text maps to under its heading. The row is left out until there is one.
+   */
+  public Optional<String> meaning(String column, HeadedText cell, String suggestion) {
+    return values
+        .match(column, cell, number(), suggestion)
+        .or(() -> reject("“" + cell.shown() + "” is not understood." + MATCH_IT));
+  }
+
+  public boolean usesReleasedWords() {
+    return values.usesReleasedWords();
+  }
+
+  /** Returns the default match for a text, which only a released client has. */
+  public Optional<String> released(ReleasedWords words, String text) {
+    return usesReleasedWords() ? words.meaningOf(text) : Optional.empty();
+  }
+
+  /** Reports a cell that cannot be used. Its row is left out only if the column is required. */
+  public void discard(String column, String reason) {
+    if (columns.stream().anyMatch(each -> each.required() && each.id().equals(column))) {
+      reject(column, reason);
+    } else {
+      guess(column, reason + CELL_LEFT_OUT);
+    }
+  }
+
+  /** Empties the cells that show an error, except where the user can match it to a value. */
+  void discardErrors() {
+    layout
+        .targets()
+        .forEach(
+            (position, id) -> {
+              if (row.cell(position).isError()
+                  && columns.stream()
+                      .anyMatch(each -> each.id().equals(id) && each.values().isEmpty())) {
+                discarded.add(position);
+                note(
+                    "Column "
+                        + Sheet.columnLetter(position)
+                        + ": The formula has no result."
+                        + CELL_LEFT_OUT);
+              }
+            });
   }
 
   /** Leaves the row out because of one of its cells. */
@@ -190,10 +273,19 @@ public final class ImportRow {
   }
 
   List<String> rejections() {
-    return rejections;
+    return rejections.stream().distinct().toList();
   }
 
   List<String> guesses() {
-    return guesses;
+    return guesses.stream().distinct().toList();
+  }
+
+  /** Adds a phrase to the {@link LeaverSigns}. */
+  void doubt(String phrase) {
+    doubts.add(phrase);
+  }
+
+  List<String> doubts() {
+    return List.copyOf(doubts);
   }
 }

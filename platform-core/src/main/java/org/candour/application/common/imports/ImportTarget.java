@@ -29,6 +29,21 @@ public interface ImportTarget<T> {
 
   List<String> describe(T parsed);
 
+  /** Whether saving this row lets a person in, so that the user is first asked about leavers. */
+  default boolean grantsAccess(T parsed) {
+    return false;
+  }
+
+  /** Whether a row that waits for a value to be matched may then let a person in. */
+  default boolean mayGrantAccess(Set<String> options) {
+    return false;
+  }
+
+  /** Returns the names of the sheets in the blank workbook that the service offers. */
+  default Set<String> templateSheets() {
+    return Set.of();
+  }
+
   /** Parses the rows of one file in order. It may keep state, for example to find duplicates. */
   interface RowParser<T> {
     /** Receives a sheet's rows before they are parsed, for decisions that depend on a column. */

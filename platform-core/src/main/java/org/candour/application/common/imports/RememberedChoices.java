@@ -21,7 +21,7 @@ record RememberedChoices(Map<String, String> byFingerprint) {
   private static final int FINGERPRINT_LENGTH = 16;
 
   /** Unrelated files share these names, so such a sheet remembers only what words mean. */
-  private static final Pattern UNNAMED_SHEET = Pattern.compile("(?i)(sheet|table) ?\\d+");
+  static final Pattern UNNAMED_SHEET = Pattern.compile("(?i)(sheet|table) ?\\d+");
 
   /** A colour, letter or number, whose meaning depends on the file's own key. */
   private static final Pattern CODE =
@@ -68,7 +68,7 @@ record RememberedChoices(Map<String, String> byFingerprint) {
     }
     // an empty cell means something different in each file
     preview.values().stream()
-        .filter(match -> !match.text().isEmpty() && !match.value().isEmpty())
+        .filter(match -> !match.text().isEmpty() && !match.value().isEmpty() && !match.suggested())
         .filter(
             match ->
                 !UNNAMED_SHEET.matcher(preview.sheetName(match.sheet())).matches()

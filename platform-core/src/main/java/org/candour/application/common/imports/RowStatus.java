@@ -13,52 +13,67 @@ import org.candour.domain.time.LondonTime;
  * have left. Its columns count even if they are not matched, because remembered choices may omit
  * them.
  *
- * @param ended how to describe such a row, such as "Closed"
+ * @param status a column with two values: current, then ended
  */
-public record RowStatus(ImportColumn status, ImportColumn endDate, String ended, LocalDate today) {
+public record RowStatus(ImportColumn status, ImportColumn endDate, LocalDate today) {
   private static final int MAX_YEARS_AHEAD = 20;
-  private static final Pattern ENDED =
-      Pattern.compile(
-          "c|d|n|no|false|(permanently )?(closed|inactive|not active|dormant|de ?registered|dissolved|merged|archived|cancelled|left|leaver|resigned|retired|former|ended)( .*)?");
-  private static final Pattern NOT_STARTED =
-      Pattern.compile("p|proposed|proposed to open|not yet open");
-  private static final Pattern CURRENT =
-      Pattern.compile("|a|y|yes|true|open|active|current|registered|live");
-  private static final Pattern NO_DATE =
-      Pattern.compile("(?i)|n/a|none|null|not known|tbc|ongoing");
 
   /** The NHS lists of organisations write dates as 20150331. */
   private static final Pattern COMPACT_DATE =
       Pattern.compile("^((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)$");
 
-  /** Rejects the row if it is not current, and returns whether it did. */
-  public boolean leavesOut(ImportRow row) {
-    String text = statusText(row);
-    String words = ImportColumn.normaliseValue(text);
-    if (ENDED.matcher(words).matches()) {
-      row.reject(status.id(), ended + ": the list says " + quote(text) + ".");
-    } else if (NOT_STARTED.matcher(words).matches()) {
-      row.reject(status.id(), "Not started yet: the list says " + quote(text) + ".");
-    } else {
-      if (!CURRENT.matcher(words).matches()) {
-        row.guess(status.id(), "The status " + quote(text) + " is taken to mean current.");
-      }
-      read(row, endDate)
-          .filter(today::isAfter)
-          .ifPresent(
-              last -> row.reject(endDate.id(), ended + " on " + LondonTime.format(last) + "."));
+  /** Rejects the row unless it is known to be current, and returns its last day if it has one. */
+  public Optional<LocalDate> check(ImportRow row) {
+    Optional<LocalDate> lastDay = day(row, endDate);
+    lastDay
+        .filter(today::isAfter)
+        .ifPresent(
+            last ->
+                row.reject(endDate.id(), ended().label() + " on " + LondonTime.format(last) + "."));
+    if (!row.isRejected()) {
+      statusCell(row).ifPresent(cell -> requireCurrent(row, cell, releasedStatus(row, cell)));
     }
-    return row.isRejected();
+    return lastDay;
+  }
+
+  private ImportOption ended() {
+    return status.values().get(1);
+  }
+
+  private static Optional<String> releasedStatus(ImportRow row, HeadedText cell) {
+    return cell.text().isEmpty()
+        ? row.released(ReleasedWords.BLANK_HEADING, cell.heading())
+        : ReleasedWords.MEMBERSHIP.answerIn(row, cell, "current", "ended");
+  }
+
+  private void requireCurrent(ImportRow row, HeadedText cell, Optional<String> released) {
+    String suggestion =
+        released
+            .map(meaning -> meaning.equals("current") ? status.values().get(0) : ended())
+            .map(ImportOption::id)
+            .orElse("");
+    if (row.meaning(status.id(), cell, suggestion).filter(ended().id()::equals).isPresent()) {
+      row.reject(ended().label() + ": the list says “" + cell.shown() + "”.");
+    }
   }
 
   /** National lists give a status twice under one heading: as a number, then in words. */
-  private String statusText(ImportRow row) {
-    String matched = row.line(status.id());
-    String other = row.unmatchedLine(status);
-    return matched.matches("\\d*") && !other.isEmpty() ? other : matched;
+  private Optional<HeadedText> statusCell(ImportRow row) {
+    Optional<HeadedText> matched = row.headed(status.id());
+    return row.unmatched(status)
+        .filter(
+            other ->
+                matched.isEmpty()
+                    || (matched.get().text().matches("\\d+")
+                        && ImportColumn.normalise(other.heading())
+                            .equals(ImportColumn.normalise(matched.get().heading()))))
+        .or(() -> matched);
   }
 
-  /** Returns the date in a column, or the first day of a month or year. Rejects any other text. */
+  /**
+   * Returns the date in a column, or the first day of a month or year. Any other text is matched as
+   * a status.
+   */
   public Optional<LocalDate> day(ImportRow row, ImportColumn column) {
     if (row.cell(column.id()).isoDate().isEmpty()
         && CellDateParser.order(row.line(column.id())) == CellDateParser.Order.EITHER) {
@@ -68,8 +83,10 @@ public record RowStatus(ImportColumn status, ImportColumn endDate, String ended,
   }
 
   private Optional<LocalDate> read(ImportRow row, ImportColumn column) {
-    String text = row.has(column.id()) ? row.line(column.id()) : row.unmatchedLine(column);
-    if (NO_DATE.matcher(text).matches()) {
+    HeadedText cell =
+        row.headed(column.id()).or(() -> row.unmatched(column)).orElse(new HeadedText("", ""));
+    String text = cell.text();
+    if (text.isEmpty()) {
       return Optional.empty();
     }
     String stored = row.cell(column.id()).isoDate();
@@ -81,10 +98,16 @@ public record RowStatus(ImportColumn status, ImportColumn endDate, String ended,
       return date.value()
           .moment()
           .map(EventTime::day)
-          .or(() -> date.value().knownDay().map(known -> known.first()));
+          .or(() -> date.value().knownDay().map(known -> known.first()))
+          .or(() -> withoutDate(row, column, cell));
     } catch (CellDateParser.InvalidDateException invalid) {
-      row.reject(column.id(), quote(text) + " is not a date, like 14/1/2026.");
-      return Optional.empty();
+      return withoutDate(row, column, cell);
     }
+  }
+
+  private Optional<LocalDate> withoutDate(ImportRow row, ImportColumn column, HeadedText cell) {
+    requireCurrent(row, cell, row.released(ReleasedWords.NO_DATE, cell.text()));
+    row.discard(column.id(), quote(cell.text()) + " is not a date, like 14/1/2026.");
+    return Optional.empty();
   }
 }

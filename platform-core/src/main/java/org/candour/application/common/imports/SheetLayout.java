@@ -171,7 +171,11 @@ record SheetLayout(
           sheet.rows().stream()
               .filter(row -> row.number() > headingRow && !row.cell(column).isBlank())
               .toList();
-      Optional<Row> example = filled.stream().filter(row -> !row.hidden()).findFirst();
+      Optional<Row> example =
+          filled.stream()
+              .filter(row -> !row.hidden())
+              .findFirst()
+              .filter(row -> !sheet.hidden() && !sheet.hiddenColumns().contains(column));
       if (!filled.isEmpty() || !heading(column).isEmpty()) {
         matches.add(
             new ColumnMatch(

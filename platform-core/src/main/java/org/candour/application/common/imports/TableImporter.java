@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportChoices.SheetChoice;
@@ -20,6 +21,9 @@ import org.candour.domain.rule.Plural;
 
 /** Works out what importing a file would do, accounting for every row. It saves nothing. */
 public final class TableImporter<T> {
+  private static final String HIDDEN = "Hidden or filtered out in the file.";
+  private static final String STRUCK = "Struck through in the file.";
+
   private final ImportTarget<T> target;
   private final List<ImportColumn> columns;
   private final ImportChoices choices;
@@ -31,6 +35,7 @@ public final class TableImporter<T> {
   private final List<RowMessage> leftOut = new ArrayList<>();
   private final List<RowMessage> guesses = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+  private final List<LeaverSigns> signs = new ArrayList<>();
 
   private TableImporter(
       ImportTarget<T> target, ImportChoices choices, RememberedChoices remembered) {
@@ -83,7 +88,34 @@ public final class TableImporter<T> {
         leftOut,
         guesses,
         file.notes(),
-        problems);
+        problems,
+        leaverSigns(file));
+  }
+
+  private List<String> leaverSigns(TableFile file) {
+    if (signs.isEmpty()) {
+      return List.of();
+    }
+    boolean several = sheets.size() > 1;
+    List<String> all = new ArrayList<>();
+    for (SheetMatch sheet : sheets) {
+      if (!target.templateSheets().contains(sheet.name())
+          && (several || !RememberedChoices.UNNAMED_SHEET.matcher(sheet.name()).matches())) {
+        all.add(
+            "The sheet “"
+                + sheet.name()
+                + (sheet.included()
+                    ? "” is read as a list of current people."
+                    : "” is not imported."));
+      }
+    }
+    for (LeaverSigns found : signs) {
+      found
+          .describe()
+          .forEach(sign -> all.add(several ? "“" + found.sheet().name() + "”: " + sign : sign));
+    }
+    all.addAll(file.notes());
+    return all;
   }
 
   private void readSheet(int number, Sheet sheet) {
@@ -157,16 +189,49 @@ public final class TableImporter<T> {
 
   private void readRows(int number, Sheet sheet, SheetLayout layout) {
     int first = leftOut.size();
+    int firstTaken = taken.size();
     List<ImportRow> rows = new ArrayList<>();
     for (Row row : sheet.rows()) {
       whyNotData(row, layout)
           .ifPresentOrElse(
-              reason -> leftOut.add(new RowMessage(sheet.name(), row.number(), reason)),
-              () -> rows.add(new ImportRow(row, number, sheet.name(), layout, values)));
+              reason -> leaveOut(sheet, row, List.of(reason)),
+              () -> rows.add(new ImportRow(row, number, sheet.name(), layout, columns, values)));
     }
+    rows.forEach(ImportRow::discardErrors);
     parser.startSheet(rows);
     rows.forEach(row -> readRow(sheet, layout, row));
     leftOut.subList(first, leftOut.size()).sort(Comparator.comparingInt(RowMessage::row));
+    Set<Integer> admitted =
+        taken.stream()
+            .skip(firstTaken)
+            .filter(row -> target.grantsAccess(row.parsed()))
+            .map(Taken::row)
+            .collect(Collectors.toSet());
+    boolean waiting =
+        target.mayGrantAccess(choices.options())
+            && values.matches().stream().anyMatch(match -> match.value().isEmpty());
+    if (waiting || !admitted.isEmpty()) {
+      signs.add(new LeaverSigns(sheet, layout, columns, admitted, rows));
+    }
+  }
+
+  private void leaveOut(Sheet sheet, Row row, List<String> reasons) {
+    List<String> sentences = new ArrayList<>(reasons);
+    if (!reasons.contains(HIDDEN) && !reasons.contains(STRUCK)) {
+      sentences.addAll(remarks(row));
+    }
+    leftOut.add(new RowMessage(sheet.name(), row.number(), String.join(" ", sentences)));
+  }
+
+  /** Returns what the file's reader said about a row and its cells. */
+  private static List<String> remarks(Row row) {
+    List<String> remarks = new ArrayList<>(row.notes());
+    for (int position = 0; position < row.cells().size(); position++) {
+      for (String remark : row.cell(position).remarks()) {
+        remarks.add("Column " + Sheet.columnLetter(position) + ": " + remark);
+      }
+    }
+    return remarks;
   }
 
   private Optional<String> whyNotData(Row row, SheetLayout layout) {
@@ -175,7 +240,7 @@ public final class TableImporter<T> {
           row.number() == layout.headingRow() ? "The headings." : "Above the headings.");
     }
     if (row.hidden() && !choices.options().contains(ImportOption.HIDDEN_ROWS.id())) {
-      return Optional.of("Hidden or filtered out in the file.");
+      return Optional.of(HIDDEN);
     }
     List<Integer> filled =
         layout.targets().keySet().stream()
@@ -191,10 +256,15 @@ public final class TableImporter<T> {
     }
     if (filled.stream().map(row::cell).allMatch(cell -> cell.struck() || cell.merged())
         && filled.stream().map(row::cell).anyMatch(Cell::struck)) {
-      return Optional.of("Struck through in the file.");
+      return Optional.of(STRUCK);
     }
     List<String> errors =
-        filled.stream().filter(at -> row.cell(at).isError()).map(Sheet::columnLetter).toList();
+        columns.stream()
+            .filter(ImportColumn::required)
+            .flatMap(column -> layout.positionsOf(column.id()).stream().limit(1))
+            .filter(at -> row.cell(at).isError())
+            .map(Sheet::columnLetter)
+            .toList();
     return errors.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -208,13 +278,11 @@ public final class TableImporter<T> {
     int number = row.source().number();
     Optional<T> parsed = parser.parse(row);
     if (parsed.isEmpty() || row.isRejected()) {
-      List<String> reasons = new ArrayList<>(row.rejections());
-      reasons.addAll(row.source().notes());
-      leftOut.add(new RowMessage(sheet.name(), number, String.join(" ", reasons)));
+      leaveOut(sheet, row.source(), row.rejections());
       return;
     }
     taken.add(new Taken<>(sheet.name(), number, parsed.get(), target.describe(parsed.get())));
-    row.source().notes().forEach(row::note);
+    remarks(row.source()).forEach(row::note);
     noteCells(sheet, layout, row);
     row.guesses().forEach(guess -> guesses.add(new RowMessage(sheet.name(), number, guess)));
   }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.common.imports.ImportChoices.ColumnText;
 import org.candour.application.common.imports.ImportPreview.ValueMatch;
 
@@ -35,43 +36,90 @@ final class ValueMatcher {
    */
   Optional<String> match(
       String column, String text, int sheet, String sheetName, String suggestion) {
-    String shown = ImportRow.excerpt(text);
+    List<ImportOption> values = valuesOf(column);
+    Optional<String> answer = YesOrNo.read(text).map(yes -> yes ? "yes" : "no");
+    // In another file, a bare yes may have answered the opposite question.
+    boolean bareAnswer = answer.isPresent() && Character.isLetter(text.charAt(0));
+    return count(
+        column,
+        ImportRow.excerpt(text),
+        sheet,
+        key ->
+            chosen(key, bareAnswer ? Optional.empty() : remembered.value(key, sheetName))
+                .or(
+                    () ->
+                        values.stream()
+                            .filter(
+                                value ->
+                                    value.isNamed(text) || answer.equals(Optional.of(value.id())))
+                            .map(ImportOption::id)
+                            .findFirst()),
+        suggestion);
+  }
+
+  /**
+   * Returns the id of the value that a text maps to under its heading.
+   *
+   * @param row tells apart long texts that start alike
+   */
+  Optional<String> match(String column, HeadedText cell, int row, String suggestion) {
+    return count(
+        column,
+        cell.shown() + (cell.isShortened() ? " (row " + row + ")" : ""),
+        0,
+        key ->
+            chosen(key, cell.isComplete() ? remembered.value(key, "") : Optional.empty())
+                .or(() -> cell.stated(valuesOf(column)).map(ImportOption::id)),
+        suggestion);
+  }
+
+  private Optional<String> count(
+      String column,
+      String shown,
+      int sheet,
+      Function<ColumnText, Optional<String>> resolve,
+      String suggestion) {
     ColumnText key = new ColumnText(column, shown, sheet);
     ValueMatch before = found.get(key);
     ValueMatch match =
         before == null
-            ? new ValueMatch(column, shown, 1, resolve(key, text, sheetName, suggestion), sheet)
-            : new ValueMatch(column, before.text(), before.rows() + 1, before.value(), sheet);
+            ? resolve
+                .apply(key)
+                .map(id -> new ValueMatch(column, shown, 1, id, sheet, false))
+                .orElseGet(
+                    () ->
+                        new ValueMatch(column, shown, 1, suggestion, sheet, !suggestion.isEmpty()))
+            : new ValueMatch(
+                column,
+                before.text(),
+                before.rows() + 1,
+                before.value(),
+                sheet,
+                before.suggested());
     if (before != null || listed.merge(column, 1, Integer::sum) <= MAX_LISTED) {
       found.put(key, match);
     }
     return Optional.of(match.value()).filter(value -> !value.isEmpty());
   }
 
-  private String resolve(ColumnText key, String text, String sheetName, String suggestion) {
-    List<ImportOption> values =
-        columns.stream()
-            .filter(column -> column.id().equals(key.column()))
-            .flatMap(column -> column.values().stream())
-            .toList();
-    Optional<String> chosen =
-        Optional.ofNullable(choices.values().get(key))
-            .or(
-                () ->
-                    Optional.ofNullable(
-                        choices.values().get(new ColumnText(key.column(), key.text()))))
-            .or(() -> remembered.value(key, sheetName));
-    String name = ImportColumn.normaliseValue(text);
-    return values.stream()
-        .filter(
-            value ->
-                chosen.isPresent()
-                    ? value.id().equals(chosen.get())
-                    : name.equals(ImportColumn.normaliseValue(value.label()))
-                        || name.equals(ImportColumn.normaliseValue(value.id())))
-        .map(ImportOption::id)
+  /** Returns the user's choice, now or earlier. An empty text leaves the rows out. */
+  private Optional<String> chosen(ColumnText key, Optional<String> earlier) {
+    return Optional.ofNullable(choices.values().get(key))
+        .or(
+            () ->
+                Optional.ofNullable(choices.values().get(new ColumnText(key.column(), key.text()))))
+        .or(() -> earlier)
+        .map(
+            id ->
+                valuesOf(key.column()).stream().anyMatch(value -> value.id().equals(id)) ? id : "");
+  }
+
+  private List<ImportOption> valuesOf(String id) {
+    return columns.stream()
+        .filter(column -> column.id().equals(id))
         .findFirst()
-        .orElse(chosen.isPresent() ? "" : suggestion);
+        .map(ImportColumn::values)
+        .orElse(List.of());
   }
 
   /** Returns the matches by target column, then in the order found. */
@@ -80,5 +128,9 @@ final class ValueMatcher {
         .flatMap(
             column -> found.values().stream().filter(match -> match.column().equals(column.id())))
         .toList();
+  }
+
+  boolean usesReleasedWords() {
+    return choices.releasedWords();
   }
 }

@@ -27,11 +27,13 @@ import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.SealedTypes;
 import org.candour.application.common.command.StoredNames;
@@ -144,6 +146,8 @@ public final class JournalFormat {
             .addMixIn(ScrutinyCommand.NoteScrutiny.class, ScrutinyNoteMixin.class)
             .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
             .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
+            .addMixIn(PeriodReportCommand.WriteSection.class, TextFormatMixin.class)
+            .addMixIn(ScrutinyAuditCommand.SaveScrutinyReport.class, TextFormatMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
@@ -251,8 +255,17 @@ public final class JournalFormat {
     Optional<Integer> layout();
   }
 
+  /** Omits the plain format, to match requests serialised before there was another. */
+  interface TextFormatMixin {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    boolean markdown();
+  }
+
   /** Omits empty answers, to match requests serialised before the field existed. */
-  interface SaveSectionMixin {
+  interface SaveSectionMixin extends TextFormatMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<List<String>> recommendations();
+
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, String> answers();
   }

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 
 /**
  * Replaces erased text with a marker wherever another text quotes it in full, ignoring case. The
@@ -34,9 +35,8 @@ public final class Redactor {
                     value.open() instanceof Value.Text text
                         ? Stream.of(text.text())
                         : Stream.empty())
-            .map(text -> text.strip().replace("\r\n", "\n"))
+            .map(text -> Markup.withoutLayout(text.strip()))
             .filter(text -> text.length() >= SHORTEST)
-            .flatMap(text -> Stream.of(text, text.replace("\n", "\r\n")))
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Redactor::wholeWords)
@@ -53,7 +53,7 @@ public final class Redactor {
   String redact(String text) {
     String redacted = text;
     for (Pattern quotation : quotations) {
-      redacted = quotation.matcher(redacted).replaceAll(MARKER);
+      redacted = Markup.replace(redacted, quotation, MARKER);
     }
     return further.apply(redacted);
   }

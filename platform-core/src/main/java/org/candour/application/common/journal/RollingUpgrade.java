@@ -101,6 +101,9 @@ public final class RollingUpgrade {
   private static boolean answersInReport(JournalEvent event) {
     return event instanceof ReportEvent.ReportSectionSaved
         && event.answers().keySet().stream()
-            .anyMatch(key -> key.startsWith(ReportEvent.ReportSectionSaved.ANSWER));
+            .anyMatch(
+                key ->
+                    key.startsWith(ReportEvent.ReportSectionSaved.ANSWER)
+                        || key.startsWith(ReportEvent.ReportSectionSaved.RECOMMENDATION));
   }
 }

@@ -1,52 +1,91 @@
 package org.candour.application.common.sections;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.domain.form.TextInput;
 
-/**
- * The plain-text format of a section: a blank line ends a paragraph, which may have a subheading.
- */
-public final class ReportText {
+/** The text of a report's section, in the format that its writer declared. */
+public record ReportText(String source, Format format) {
 
-  private static final Pattern BLANK_LINE = Pattern.compile("\\n\\s*\\n");
-  private static final int MAX_SUBHEADING_LENGTH = 200;
+  public static final ReportText EMPTY = plain("");
 
-  private ReportText() {}
+  /** How a source is read. */
+  public enum Format {
+    PLAIN,
+    /** Paragraphs, subheadings, lists and tables only. */
+    MARKDOWN;
 
-  /** A paragraph. Its subheading is empty if it has none. */
-  public record Paragraph(String subheading, String body) {
-
-    public Passage toPassage() {
-      return subheading.isEmpty() ? new Passage.Words(body) : new Passage.Answer(subheading, body);
+    public static Format of(boolean markdown) {
+      return markdown ? MARKDOWN : PLAIN;
     }
   }
 
-  public static List<Paragraph> paragraphs(String text) {
-    return BLANK_LINE
-        .splitAsStream(text)
-        .map(String::strip)
-        .filter(part -> !part.isEmpty())
-        .map(ReportText::paragraph)
-        .toList();
+  public static ReportText plain(String source) {
+    return new ReportText(source, Format.PLAIN);
   }
 
-  private static Paragraph paragraph(String text) {
-    int end = text.indexOf('\n');
-    String first = end < 0 ? "" : text.substring(0, end).strip();
-    return isSubheading(first)
-        ? new Paragraph(first, text.substring(end + 1))
-        : new Paragraph("", text);
+  public static ReportText markdown(String source) {
+    return new ReportText(source, Format.MARKDOWN);
   }
 
-  /** Returns a label as a line that is read as a subheading. */
+  /** Returns typed text as it is saved, with pasted bullets, symbols and tabs converted. */
+  public static ReportText entered(String typed, Format format) {
+    return EnteredText.read(typed, format);
+  }
+
+  /** Returns a text of an entry, in the format that the entry's answers declare. */
+  public static ReportText stored(String source, Map<String, Value> answers) {
+    return new ReportText(source, Format.of(Markup.isDeclaredIn(answers)));
+  }
+
+  /** Returns the answers that store it under a key. */
+  public Map<String, Value> toAnswers(String key) {
+    return format == Format.PLAIN
+        ? Map.of(key, new Value.Text(source))
+        : Map.of(key, new Value.Text(source), Markup.FORMAT, Markup.MARKDOWN);
+  }
+
+  /** Returns what a save leaves. Text that comes back as it was read, in either format, is kept. */
+  public ReportText revised(String typed, boolean markdown) {
+    return normalise(typed).equals(normalise(markdown ? asMarkdown() : asPlain()))
+        ? this
+        : entered(typed, Format.of(markdown));
+  }
+
+  /** Returns it for an answer outside the report, which has no format and cannot hold tabs. */
+  public String asAnswer() {
+    return format == Format.PLAIN ? source : Markup.readable(source);
+  }
+
+  public boolean isEmpty() {
+    return source.isEmpty();
+  }
+
+  public List<Passage> passages() {
+    return format == Format.PLAIN ? PlainFormat.read(source) : MarkdownReader.read(source);
+  }
+
+  /** Returns it as the editor shows it. */
+  public String asMarkdown() {
+    return format == Format.PLAIN ? PlainFormat.toMarkdown(source) : source;
+  }
+
+  /** Returns it without markup. */
+  public String asPlain() {
+    return format == Format.PLAIN ? source : PlainFormat.fromMarkdown(source);
+  }
+
+  public ReportText map(UnaryOperator<String> change) {
+    return new ReportText(change.apply(source), format);
+  }
+
+  /** Returns a label as a line of plain text that is read as a subheading. */
   public static String subheading(String label) {
-    return isSubheading(label) ? label : label + ":";
-  }
-
-  private static boolean isSubheading(String line) {
-    return line.length() <= MAX_SUBHEADING_LENGTH && (line.endsWith("?") || line.endsWith(":"));
+    return PlainFormat.subheading(label);
   }
 
   /** Browsers send each line break as two characters. */

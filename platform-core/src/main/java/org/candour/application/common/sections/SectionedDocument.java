@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
+import org.candour.document.pdf.FittedTables;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
@@ -46,10 +47,8 @@ public record SectionedDocument(String title, List<String> introduction, List<Se
           id, heading, Stream.<Passage>concat(passages.stream(), more.stream()).toList());
     }
 
-    /** Adds the paragraphs of a text in the {@link ReportText} format. */
-    public Section withText(String text) {
-      return with(
-          ReportText.paragraphs(text).stream().map(ReportText.Paragraph::toPassage).toList());
+    public Section withText(ReportText text) {
+      return with(text.passages());
     }
 
     /** Says this if there is nothing under the heading. */
@@ -93,7 +92,7 @@ public record SectionedDocument(String title, List<String> introduction, List<Se
     return new GeneratedPaper(
         title,
         draft ? SENSITIVE + " - DRAFT" : marking,
-        passages,
+        FittedTables.in(passages),
         draft ? fileName + " (draft)" : fileName,
         Optional.of(letterhead),
         List.of());

@@ -1,5 +1,8 @@
 package org.candour.application.meetings.packs;
 
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,9 @@ import org.candour.proof.ByteString;
 record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
   /** The position of the remarks in a line. Only packs with a front sheet have that field. */
   private static final int REMARKS = 5;
+
+  /** Any further fields are notes, which earlier releases ignore. */
+  private static final int NOTES = 6;
 
   PackLayout {
     slots = List.copyOf(slots);
@@ -60,13 +66,16 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
   private static String line(Slot slot) {
     Place place = slot.place();
     return String.join(
-        " ",
-        slot.key(),
-        Integer.toString(place.first()),
-        Integer.toString(place.pages()),
-        place.unfit().map(UnprintableReason::name).orElse("-"),
-        place.marks().stream().map(String::valueOf).collect(Collectors.joining(",")),
-        place.remarks().stream().sorted().map(Remark::name).collect(Collectors.joining(",")));
+            " ",
+            slot.key(),
+            Integer.toString(place.first()),
+            Integer.toString(place.pages()),
+            place.unfit().map(UnprintableReason::name).orElse("-"),
+            place.marks().stream().map(String::valueOf).collect(Collectors.joining(",")),
+            place.remarks().stream().sorted().map(Remark::name).collect(Collectors.joining(",")))
+        + place.notes().stream()
+            .map(note -> " " + URLEncoder.encode(note, StandardCharsets.UTF_8))
+            .collect(Collectors.joining());
   }
 
   static PackLayout read(ByteString written) {
@@ -92,6 +101,10 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
                 ? Set.of()
                 : Arrays.stream(of[REMARKS].split(",", -1))
                     .map(Remark::valueOf)
-                    .collect(Collectors.toSet())));
+                    .collect(Collectors.toSet()),
+            Arrays.stream(of)
+                .skip(NOTES)
+                .map(note -> URLDecoder.decode(note, StandardCharsets.UTF_8))
+                .toList()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -157,7 +158,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
       passages.add(new Passage.Words("This was withdrawn after the pack was created."));
     } else {
       source.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
-      source.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.text())));
+      source.lines().forEach(l -> passages.addAll(AnswerPassages.of(l.label(), l.text())));
       passages.addAll(blanksOfUpload(source));
     }
     String variant = withdrawn ? "back" : "";

@@ -43,7 +43,7 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
   private int contacts;
 
   DirectoryRowParser(DirectoryView directory, boolean withContacts, LocalDate today) {
-    this.status = new RowStatus(DirectoryTarget.STATUS, DirectoryTarget.CLOSED_ON, "Closed", today);
+    this.status = new RowStatus(DirectoryTarget.STATUS, DirectoryTarget.CLOSED_ON, today);
     this.withContacts = withContacts;
     directory
         .caller()
@@ -79,7 +79,8 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
 
   @Override
   public Optional<Item> parse(ImportRow row) {
-    if (status.leavesOut(row)) {
+    status.check(row);
+    if (row.isRejected()) {
       return Optional.empty();
     }
     OrganisationDetails details =
@@ -90,7 +91,7 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
             email(row, DirectoryTarget.MAILBOX),
             telephone(row, DirectoryTarget.TELEPHONE));
     String key = Organisation.nameKey(details.displayName());
-    if (Organisation.nameKey(details.name()).isEmpty()) {
+    if (Organisation.nameKey(row.line(DirectoryTarget.NAME)).isEmpty()) {
       row.reject(DirectoryTarget.NAME, "The name is empty.");
     } else if (unavailable.containsKey(key)) {
       return row.reject(unavailable.get(key));
@@ -158,7 +159,8 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
   private static String limited(ImportRow row, String column, int length) {
     String text = row.line(column);
     if (text.length() > length) {
-      row.reject(column, quote(text) + " must be " + length + " characters or fewer.");
+      row.discard(column, quote(text) + " must be " + length + " characters or fewer.");
+      return "";
     }
     return text;
   }

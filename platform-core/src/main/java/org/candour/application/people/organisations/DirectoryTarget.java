@@ -23,19 +23,20 @@ record DirectoryTarget(DirectoryView directory, LocalDate today)
   static final String CONTACT_TELEPHONE = "contact-telephone";
   static final ImportColumn STATUS =
       ImportColumn.optional(
-          "status",
-          "Open or closed",
-          "establishment status",
-          "organisation status",
-          "school status",
-          "practice status",
-          "location status",
-          "registration status",
-          "provider status",
-          "status code",
-          "open closed",
-          "open",
-          "active");
+              "status",
+              "Open or closed",
+              "establishment status",
+              "organisation status",
+              "school status",
+              "practice status",
+              "location status",
+              "registration status",
+              "provider status",
+              "status code",
+              "open closed",
+              "open",
+              "active")
+          .withValues(new ImportOption("open", "Open"), new ImportOption("closed", "Closed"));
   static final ImportColumn CLOSED_ON =
       ImportColumn.optional(
           "closed-on",
@@ -137,6 +138,11 @@ record DirectoryTarget(DirectoryView directory, LocalDate today)
   }
 
   @Override
+  public boolean grantsAccess(ImportOrganisations.Item item) {
+    return item.contact().isPresent();
+  }
+
+  @Override
   public List<String> headings() {
     return List.of("Organisation", "Comes under", "Team mailbox", "Telephone", "Contact");
   }
@@ -157,5 +163,10 @@ record DirectoryTarget(DirectoryView directory, LocalDate today)
         + ", "
         + contact.address()
         + contact.telephone().map(n -> ", " + n).orElse("");
+  }
+
+  @Override
+  public boolean mayGrantAccess(Set<String> options) {
+    return options.contains(INVITE_CONTACTS);
   }
 }

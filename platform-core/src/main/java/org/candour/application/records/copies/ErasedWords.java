@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
@@ -23,6 +24,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -111,7 +113,7 @@ final class ErasedWords {
     gone.stream()
         .flatMap(entry -> Referrer.detail(entry.event().answers(), Referrer.NAME).stream())
         .forEach(lostNames.names()::remove);
-    lostNames.names().removeIf(name -> PersonName.of(name).parts().size() < 2);
+    lostNames.names().removeIf(name -> PersonName.sought(name).parts().size() < 2);
     searchBefore = new IdentifierSearch(before);
     searchAfter = new IdentifierSearch(after);
     gone.forEach(this::remember);
@@ -169,7 +171,7 @@ final class ErasedWords {
   /** Returns the last word of each full name that is erased. */
   Stream<String> surnames() {
     return before.withoutNames(after).names().stream()
-        .map(name -> PersonName.of(name).parts())
+        .map(name -> PersonName.sought(name).parts())
         .filter(parts -> parts.size() > 1)
         .map(parts -> parts.get(parts.size() - 1))
         .distinct();
@@ -331,6 +333,9 @@ final class ErasedWords {
     for (Map.Entry<String, Class<?>> original : quotable.entrySet()) {
       if (original.getValue() != kind) {
         rest = rest.replace(original.getKey(), Value.Erased.MARKER);
+        Pattern laidOutAnyhow =
+            Pattern.compile(Markup.withoutLayout(original.getKey()), Pattern.LITERAL);
+        rest = Markup.replace(rest, laidOutAnyhow, Value.Erased.MARKER);
       }
     }
     return rest;
@@ -351,7 +356,9 @@ final class ErasedWords {
             hits.stream()
                 .filter(found -> remaining.stream().noneMatch(kept -> explains(kept, found)))
                 .toList())) {
-      result.append(text, from, hit.start()).append(Value.Erased.MARKER);
+      result
+          .append(text, from, hit.start())
+          .append(Markup.mask(text.substring(hit.start(), hit.end()), Value.Erased.MARKER));
       from = hit.end();
     }
     return result.append(text, from, text.length()).toString();

@@ -87,8 +87,11 @@ public final class NameRedactor {
     if (passage instanceof Passage.Heading heading) {
       return new Passage.Heading(change.apply(heading.text()));
     }
-    if (passage instanceof Passage.Points points) {
-      return new Passage.Points(points.texts().stream().map(change).toList());
+    if (passage instanceof Passage.Subheading subheading) {
+      return new Passage.Subheading(change.apply(subheading.text()));
+    }
+    if (passage instanceof Passage.Points || passage instanceof Passage.Items) {
+      return new Passage.Points(PlainPassages.texts(passage).map(change).toList());
     }
     if (passage instanceof Passage.Answer answer) {
       return new Passage.Answer(change.apply(answer.question()), change.apply(answer.text()));

@@ -31,6 +31,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.Markup;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -79,14 +80,19 @@ record RecordLoader(RequestContext request) {
           List<Topic> ofAnswer =
               Stream.concat(ofEntry.stream(), topics.ofAnswer(entry, field).stream()).toList();
           Value worded =
-              Chronology.asksWhoSeen(field) ? view.seenSubjects().worded(field, value) : value;
+              Chronology.asksWhoSeen(field)
+                  ? view.seenSubjects().worded(field, value)
+                  : Markup.readable(value, entry.event().answers());
           RecordLine line = RecordLine.of(field, worded, ofAnswer);
           Optional<Value> open = topics.unrestricted(entry, field);
           if (!open.equals(Optional.of(value))) {
             line =
                 line.restricted(
                     Topic.restricted(entry.sequence()),
-                    open.map(rest -> EntryPassages.passage(field, rest)));
+                    open.map(
+                        rest ->
+                            EntryPassages.passage(
+                                field, Markup.readable(rest, entry.event().answers()))));
             RecordedDetail.in(line.topics(), field, value)
                 .map(
                     detail ->

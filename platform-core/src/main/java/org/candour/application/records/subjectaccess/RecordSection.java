@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PlainPassages;
 
 /**
  * One entry, note or part of minutes within a record.
@@ -76,11 +77,7 @@ record RecordSection(
     if (passage instanceof Passage.Answer answer) {
       return Stream.of(answer.text());
     }
-    if (passage instanceof Passage.Points points) {
-      return points.texts().stream();
-    }
-    return Stream.of(
-        passage instanceof Passage.Words words ? words.text() : ((Passage.Heading) passage).text());
+    return PlainPassages.texts(passage);
   }
 
   private static String rowText(List<String> row) {

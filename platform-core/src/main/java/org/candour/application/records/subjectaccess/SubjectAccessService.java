@@ -150,7 +150,7 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
 
   private static Set<String> namedIn(HeldRecord held, List<String> people) {
     Map<String, PersonName> remaining = new HashMap<>();
-    people.forEach(name -> remaining.put(name, PersonName.of(name)));
+    people.forEach(name -> remaining.put(name, PersonName.sought(name)));
     remaining.values().removeIf(name -> !name.isUsable());
     Set<String> named = new HashSet<>(remaining.keySet());
     held.passages().stream()

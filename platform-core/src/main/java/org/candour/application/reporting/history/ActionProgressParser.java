@@ -17,8 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.FillColour;
+import org.candour.application.common.imports.HeadedText;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.imports.ReleasedWords;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
 import org.candour.engine.summary.ActionSummary.Status;
@@ -108,12 +110,16 @@ final class ActionProgressParser {
     boolean hasWords = !ImportColumn.normaliseValue(wording).isEmpty();
     String text = colour.isEmpty() || (hasWords && !byColour) ? symbolic(wording) : colour;
     if (text.isEmpty()) {
-      text = StatusWords.openIn(row, DONE, NOTES).orElse("");
+      text = ReleasedWords.OPEN_WORK.openingIn(row, DONE, NOTES).orElse("");
     }
     if (text.isEmpty()) {
-      return Optional.empty();
+      return outsideStatusColumn(cells).flatMap(id -> constant(Status.values(), id));
     }
-    Optional<Status> usual = StatusWords.of(text);
+    // Nobody signed it off here, so a completed action is only reported as done.
+    Optional<Status> usual =
+        text.equalsIgnoreCase(Status.COMPLETED.label())
+            ? Optional.of(Status.REPORTED_DONE)
+            : releasedStatus(row, text);
     Optional<Status> status =
         row.valueInSheet(STATUS, text, usual.map(HistoryColumns::code).orElse(""))
             .flatMap(id -> constant(Status.values(), id));
@@ -123,6 +129,45 @@ final class ActionProgressParser {
       cells.keep(STATUS, text.equals(colour) ? (wording + " " + colour).strip() : wording);
     }
     return status;
+  }
+
+  /**
+   * Asks about words in place of a completion date, and about the progress beside a date that may
+   * be only a target.
+   */
+  private static Optional<String> outsideStatusColumn(HistoryCells cells) {
+    ImportRow row = cells.row();
+    Optional<HeadedText> words = cells.wordsForDate(DONE);
+    if (words.isPresent()) {
+      return row.meaning(STATUS, words.get(), HistoryColumns.code(Status.NOT_RECORDED));
+    }
+    boolean mayBeTarget =
+        row.headed(DONE)
+            .filter(
+                date ->
+                    !date.text().isEmpty()
+                        && !date.heading().equalsIgnoreCase(HistoryColumns.DONE_LABEL))
+            .isPresent();
+    return row.headed(NOTES)
+        .filter(notes -> mayBeTarget && !notes.text().isEmpty() && !cells.isFuture(DONE))
+        .flatMap(notes -> row.meaning(STATUS, notes, releasedBesideDate(row)));
+  }
+
+  private static Optional<Status> releasedStatus(ImportRow row, String text) {
+    return row.released(ReleasedWords.OPEN_WORK, text)
+        .or(() -> row.released(ReleasedWords.DONE_ACTION, text))
+        .flatMap(id -> constant(Status.values(), id));
+  }
+
+  private static String releasedBesideDate(ImportRow row) {
+    return row.headed(DONE)
+        .flatMap(date -> row.released(ReleasedWords.DONE_HEADING, date.heading()))
+        .or(
+            () ->
+                ReleasedWords.DONE_ACTION
+                    .openingIn(row, NOTES)
+                    .map(words -> HistoryColumns.code(Status.REPORTED_DONE)))
+        .orElse("");
   }
 
   /** Spells out a tick or a cross, because values are matched without punctuation or symbols. */

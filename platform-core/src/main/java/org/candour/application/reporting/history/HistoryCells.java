@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.imports.CellDate;
 import org.candour.application.common.imports.CellDateParser;
 import org.candour.application.common.imports.CellDateParser.Order;
+import org.candour.application.common.imports.HeadedText;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportRow;
@@ -105,14 +106,41 @@ final class HistoryCells {
         + row.number();
   }
 
-  /** Returns a text, rejecting the row if it is too long. */
+  /** Returns a text that identifies the row, which is rejected if the text is too long. */
   String limited(String column, String text, int maximum) {
-    if (text.codePointCount(0, text.length()) > maximum) {
-      row.reject(
-          column,
-          String.format(Locale.UK, "This is longer than %,d characters. Shorten it.", maximum));
-    }
+    tooLong(text, maximum).ifPresent(reason -> row.reject(column, reason + " Shorten it."));
     return text;
+  }
+
+  /** Returns a text that the row can do without or, if it is too long, what is already stored. */
+  String limitedOr(String column, String text, int maximum, String stored) {
+    Optional<String> problem = tooLong(text, maximum);
+    problem.ifPresent(reason -> row.discard(column, reason));
+    return problem.isPresent() ? stored : text;
+  }
+
+  private static Optional<String> tooLong(String text, int maximum) {
+    return text.codePointCount(0, text.length()) > maximum
+        ? Optional.of(String.format(Locale.UK, "This is longer than %,d characters.", maximum))
+        : Optional.empty();
+  }
+
+  /** Reports a cell that cannot be used, and keeps its words for the notes. */
+  <T> Optional<T> discard(String column, String reason) {
+    row.discard(column, reason);
+    keep(column, row.line(column));
+    return Optional.empty();
+  }
+
+  /** Returns the words that stand in place of a date, such as "Ongoing". */
+  Optional<HeadedText> wordsForDate(String column) {
+    return row.headed(column)
+        .filter(
+            cell ->
+                row.line(column).chars().anyMatch(Character::isLetter)
+                    && parse(dateText(row, column), true)
+                        .or(() -> firstLine(row.text(column), true))
+                        .isEmpty());
   }
 
   /** Returns what the row says or, if the sheet has no such column, what is already stored. */
@@ -138,7 +166,7 @@ final class HistoryCells {
       lines.add(notes);
     }
     kept.stream().filter(line -> !notes.contains(line)).forEach(lines::add);
-    return limited(HistoryColumns.NOTES, String.join("\n", lines), MAX_NOTES);
+    return limitedOr(HistoryColumns.NOTES, String.join("\n", lines), MAX_NOTES, stored);
   }
 
   private String withoutRereadCells(String stored) {
@@ -253,7 +281,8 @@ final class HistoryCells {
       row.guess(HistoryColumns.THEMES, "Text that is matched to no theme is kept in the notes.");
     }
     if (themes.size() > Themes.MAX_CHOSEN) {
-      row.reject(HistoryColumns.THEMES, "Give no more than " + Themes.MAX_CHOSEN + " themes.");
+      discard(HistoryColumns.THEMES, "Give no more than " + Themes.MAX_CHOSEN + " themes.");
+      return List.of();
     }
     return List.copyOf(themes);
   }
@@ -278,11 +307,11 @@ final class HistoryCells {
     return iso.isEmpty() ? row.line(column) : iso;
   }
 
-  /** Returns a day on which something happened, rejecting the row if it is in the future. */
+  /** Returns a day on which something happened, discarding one in the future. */
   Optional<LocalDate> pastDay(String column) {
     Optional<LocalDate> day = day(column);
     if (day.filter(context.dates().today()::isBefore).isPresent()) {
-      row.reject(
+      return discard(
           column,
           quote(row.line(column))
               + " is in the future. Enter the date on which it happened, or leave it blank.");
@@ -358,7 +387,12 @@ final class HistoryCells {
     if (!date.get().guess().isEmpty()) {
       row.guess(column, date.get().guess());
     }
-    check(column, text, day);
+    if (day.getYear() < EARLIEST_YEAR
+        || day.isAfter(context.dates().today().plusYears(MAX_YEARS_AHEAD))) {
+      return discard(
+          column, quote(text) + " is read as " + LondonTime.format(day) + ". Check the year.");
+    }
+    checkOrder(column, text, day);
     return Optional.of(day);
   }
 
@@ -366,12 +400,8 @@ final class HistoryCells {
     return approximate.contains(column);
   }
 
-  private void check(String column, String text, LocalDate day) {
+  private void checkOrder(String column, String text, LocalDate day) {
     CellDateParser dates = context.dates();
-    if (day.getYear() < EARLIEST_YEAR || day.isAfter(dates.today().plusYears(MAX_YEARS_AHEAD))) {
-      row.reject(
-          column, quote(text) + " is read as " + LondonTime.format(day) + ". Check the year.");
-    }
     Order chosen = dates.monthFirst() ? Order.MONTH_FIRST : Order.DAY_FIRST;
     Order other = dates.monthFirst() ? Order.DAY_FIRST : Order.MONTH_FIRST;
     Order order = CellDateParser.order(text);

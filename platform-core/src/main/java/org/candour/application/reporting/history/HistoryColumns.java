@@ -60,6 +60,9 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
   /** The label of {@link #PERSON}, under which the name is kept in the notes. */
   static final String PERSON_LABEL = "Named person";
 
+  /** The label of {@link #DONE}. Under any other heading, its dates may be targets. */
+  static final String DONE_LABEL = "Date completed";
+
   /** Returns an enum constant's id as a value. */
   static String code(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -185,7 +188,7 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
                 .toList()),
         column(
             DONE,
-            "Date completed",
+            DONE_LABEL,
             "completed on, completed, actual completion*, date of completion*, completion date*"),
         choice(
             EFFECT,

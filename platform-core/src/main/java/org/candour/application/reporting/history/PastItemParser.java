@@ -13,7 +13,6 @@ import static org.candour.application.reporting.history.HistoryColumns.THEMES;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -200,7 +199,7 @@ final class PastItemParser {
     if (text.isEmpty()) {
       return row.reject("It has no " + column + ".");
     }
-    String number = cells.limited(numberColumn, row.line(numberColumn), MAX_NUMBER);
+    String number = cells.limitedOr(numberColumn, row.line(numberColumn), MAX_NUMBER, "");
     Identity identity = new Identity(kind, number, "", text, "", "", cells.source());
     Optional<PastItem> repeated = merger.repeated(review, identity).findFirst();
     if (repeated.isPresent()) {
@@ -236,10 +235,7 @@ final class PastItemParser {
     if (text.isEmpty()) {
       return false;
     }
-    String usual =
-        Map.of("y", "yes", "true", "yes", "n", "no", "false", "no")
-            .getOrDefault(text.toLowerCase(Locale.UK), "");
-    Optional<String> value = row.value(GOOD_PRACTICE, text, usual);
+    Optional<String> value = row.value(GOOD_PRACTICE);
     if (value.isEmpty()) {
       cells.unmatched(GOOD_PRACTICE, text);
     }
@@ -253,7 +249,7 @@ final class PastItemParser {
     if (texts.isEmpty() && row.text(RECOMMENDATION).isEmpty()) {
       return row.reject("It has no action.");
     }
-    String number = cells.limited(ACTION_NUMBER, row.line(ACTION_NUMBER), MAX_NUMBER);
+    String number = cells.limitedOr(ACTION_NUMBER, row.line(ACTION_NUMBER), MAX_NUMBER, "");
     Optional<List<String>> themes = themes(cells);
     PastItem.Progress progress =
         texts.isEmpty() ? PastItem.Progress.NONE : ActionProgressParser.parse(cells, options);

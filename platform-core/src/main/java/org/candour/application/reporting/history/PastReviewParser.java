@@ -159,7 +159,7 @@ final class PastReviewParser {
         type.id(),
         cells.orStored(
             TITLE,
-            () -> cells.limited(TITLE, row.line(TITLE), PastReview.LONGEST_TITLE),
+            () -> cells.limitedOr(TITLE, row.line(TITLE), PastReview.LONGEST_TITLE, old.title()),
             old.title()),
         outcome,
         dates,
@@ -255,14 +255,13 @@ final class PastReviewParser {
       return day;
     }
     if (!cells.isApproximate(column) || day.get().isBefore(received.withDayOfMonth(1))) {
-      cells
-          .row()
-          .reject(
-              column,
-              LondonTime.format(day.get())
-                  + " is before the referral on "
-                  + LondonTime.format(received)
-                  + ".");
+      String reason =
+          LondonTime.format(day.get())
+              + " is before the referral on "
+              + LondonTime.format(received)
+              + ".";
+      // A date that is already stored is never dropped for a row that does not give it.
+      return cells.row().has(column) ? cells.discard(column, reason) : cells.row().reject(reason);
     }
     return Optional.of(received);
   }

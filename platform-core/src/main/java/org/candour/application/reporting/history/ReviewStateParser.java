@@ -2,17 +2,16 @@ package org.candour.application.reporting.history;
 
 import static org.candour.application.reporting.history.HistoryColumns.DECIDED;
 import static org.candour.application.reporting.history.HistoryColumns.ENDED;
-import static org.candour.application.reporting.history.HistoryColumns.NOTES;
 import static org.candour.application.reporting.history.HistoryColumns.PUBLISHED;
 import static org.candour.application.reporting.history.HistoryColumns.SIGNED_OFF;
 import static org.candour.application.reporting.history.HistoryColumns.STATUS;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.imports.ReleasedWords;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.history.PastReview.State;
 import org.candour.domain.pathway.DecisionOption;
@@ -24,14 +23,10 @@ record ReviewStateParser(HistoryCells cells, LocalDate today) {
 
   /** Returns what the row says, as its status or in place of a closing date. */
   Optional<State> stated() {
-    ImportRow row = cells.row();
-    String suggestion =
-        ofWords(row.line(STATUS)).map(HistoryColumns::code).orElse(cells.none(STATUS));
     return cells
-        .choice(STATUS, suggestion)
+        .choice(STATUS, releasedMatch(STATUS))
         .flatMap(ReviewStateParser::ofCode)
-        .or(() -> ofWords(row.line(ENDED)))
-        .or(() -> StatusWords.openIn(row, ENDED).map(words -> State.UNFINISHED))
+        .or(() -> inPlaceOfDate(ENDED, releasedMatch(ENDED)))
         .or(() -> Optional.of(State.UNFINISHED).filter(state -> cells.isFuture(ENDED)));
   }
 
@@ -45,8 +40,19 @@ record ReviewStateParser(HistoryCells cells, LocalDate today) {
     if (dates.ended().isPresent() || dates.published().isPresent()) {
       return State.FINISHED;
     }
-    if (StatusWords.openIn(row, DECIDED, SIGNED_OFF, PUBLISHED, NOTES).isPresent()) {
-      return State.UNFINISHED;
+    Optional<State> open =
+        ReleasedWords.OPEN_WORK
+            .openingIn(row, DECIDED, SIGNED_OFF, PUBLISHED, HistoryColumns.NOTES)
+            .flatMap(words -> row.value(STATUS, words, HistoryColumns.code(State.UNFINISHED)))
+            .flatMap(ReviewStateParser::ofCode);
+    if (open.isPresent()) {
+      return open.get();
+    }
+    for (String column : List.of(DECIDED, SIGNED_OFF, PUBLISHED)) {
+      Optional<State> matched = inPlaceOfDate(column, cells.none(STATUS));
+      if (matched.isPresent()) {
+        return matched.get();
+      }
     }
     if (outcome.filter(ReviewStateParser::endsReview).isPresent()
         || (dates.signedOff().isPresent() && !row.has(ENDED))) {
@@ -64,15 +70,26 @@ record ReviewStateParser(HistoryCells cells, LocalDate today) {
     return option.effect().closes() || option.concepts().contains("no-further-action");
   }
 
-  private static Optional<State> ofWords(String text) {
-    return Set.of("closed", "ended", "published").contains(ImportColumn.normaliseValue(text))
-        ? Optional.of(State.FINISHED)
-        : StatusWords.of(text).map(status -> status.isOpen() ? State.UNFINISHED : State.FINISHED);
+  private Optional<State> inPlaceOfDate(String column, String suggestion) {
+    return cells
+        .wordsForDate(column)
+        .flatMap(words -> cells.row().meaning(STATUS, words, suggestion))
+        .flatMap(ReviewStateParser::ofCode);
   }
 
   private static Optional<State> ofCode(String code) {
     return Stream.of(State.FINISHED, State.UNFINISHED)
         .filter(state -> HistoryColumns.code(state).equals(code))
         .findFirst();
+  }
+
+  /** For a released client, words that are not known leave the dates to decide. */
+  private String releasedMatch(String column) {
+    ImportRow row = cells.row();
+    return ReleasedWords.OPEN_WORK
+        .openingIn(row, column)
+        .map(words -> HistoryColumns.code(State.UNFINISHED))
+        .or(() -> row.released(ReleasedWords.FINISHED_REVIEW, row.line(column)))
+        .orElse(row.usesReleasedWords() ? cells.none(STATUS) : "");
   }
 }

@@ -122,7 +122,7 @@ final class DraftContext {
   }
 
   void gap(PeriodReportTemplate.Section section, String text) {
-    gaps.add(new PeriodReportView.Gap(section.id(), text));
+    gaps.add(new PeriodReportView.Gap(section.id(), text, false));
   }
 
   List<PeriodReportView.Gap> gaps() {

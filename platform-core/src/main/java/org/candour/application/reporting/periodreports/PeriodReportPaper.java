@@ -3,6 +3,7 @@ package org.candour.application.reporting.periodreports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.request.Caller;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
@@ -102,10 +103,7 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
     }
     return new ReportStyle.Cover(
         report.template().strapline().orElse("What we did, and what we learnt"),
-        report.caller().framework().policyAgencies().stream()
-            .filter(agency -> agency.tags().contains(PARTNER_TAG))
-            .map(Agency::name)
-            .toList(),
+        partners(report.caller()),
         notes);
   }
 
@@ -118,5 +116,12 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
         + (report.asAt().equals(period.last())
             ? ""
             : ", with figures to " + Headlines.date(report.asAt()));
+  }
+
+  static List<String> partners(Caller caller) {
+    return caller.framework().policyAgencies().stream()
+        .filter(agency -> agency.tags().contains(PARTNER_TAG))
+        .map(Agency::name)
+        .toList();
   }
 }

@@ -26,7 +26,6 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.Owner;
@@ -265,11 +264,10 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
               review, request.section(), request.author(), request.due()));
     }
     PeriodReportCommand.WriteSection write = (PeriodReportCommand.WriteSection) command;
-    String text = ReportText.normalise(write.text());
+    ReportText before = PeriodReportViewBuilder.text(status, write.section());
+    ReportText text = before.revised(write.text(), write.markdown());
     if (report.canWrite(write.section())) {
-      if (!text.isEmpty()
-          && text.equals(status.text(write.section()))
-          && status.outstanding(write.section()).isEmpty()) {
+      if (!text.isEmpty() && text.equals(before) && status.outstanding(write.section()).isEmpty()) {
         return Optional.empty();
       }
       SectionedDocument.requireRevision(
@@ -279,9 +277,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         new ReportEvent.ReportSectionSaved(
             review,
             write.section(),
-            text.isEmpty()
-                ? Map.of()
-                : Map.of(ReportEvent.ReportSectionSaved.TEXT, new Value.Text(text))));
+            text.isEmpty() ? Map.of() : text.toAnswers(ReportEvent.ReportSectionSaved.TEXT)));
   }
 
   private static LocatedReport require(RequestContext request, ReportKey key) {
@@ -295,7 +291,8 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   /** Attaches the report as the next version of its document, and sends that for approval. */
   public Outcome<PeriodReportView> send(
       TenantUser user, ReportKey key, AttachmentService attachments, CommandOptions options) {
-    Optional<ReportDispatch> dispatch = read(user, key, ReportDispatch::of);
+    Optional<ReportDispatch> dispatch =
+        read(user, key, report -> ReportDispatch.of(report, options.strictness()));
     if (dispatch.isEmpty()) {
       return new Outcome.NotFound<>("report");
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.Passage;
@@ -68,13 +69,18 @@ public record PeriodReportView(
   public record Section(
       PeriodReportTemplate.Section template,
       int number,
-      String text,
+      ReportText content,
       long revision,
       Optional<String> writtenBy,
       Optional<String> writerRole,
       Optional<Request> request,
       boolean canWrite,
       List<ReportTable> tables) {
+
+    /** Returns its text without markup. */
+    public String text() {
+      return content.asPlain();
+    }
 
     public String id() {
       return template.id();
@@ -87,7 +93,7 @@ public record PeriodReportView(
     /** Returns the line that names its writer, if the policy says whose section it is. */
     private Optional<Passage> byline() {
       return writtenBy
-          .filter(name -> template.author().isPresent() && !text.isEmpty())
+          .filter(name -> template.author().isPresent() && !content.isEmpty())
           .map(name -> new Passage.RunIn(name, writerRole.map(role -> ", " + role).orElse("")));
     }
 
@@ -95,7 +101,7 @@ public record PeriodReportView(
     public SectionedDocument.Section printed(boolean draft) {
       SectionedDocument.Section printed =
           SectionedDocument.Section.headed(id(), heading())
-              .withText(text)
+              .withText(content)
               .with(byline().stream().toList());
       if (isMissing() && draft) {
         return printed.orElse(SectionedDocument.UNWRITTEN);
@@ -104,11 +110,11 @@ public record PeriodReportView(
     }
 
     public boolean isEmpty() {
-      return text.isEmpty() && tables.stream().allMatch(ReportTable::isEmpty);
+      return content.isEmpty() && tables.stream().allMatch(ReportTable::isEmpty);
     }
 
     public boolean isMissing() {
-      return !template.optional() && text.isEmpty();
+      return !template.optional() && content.isEmpty();
     }
   }
 
@@ -116,7 +122,7 @@ public record PeriodReportView(
   public record Request(PersonId author, String name, LocalDate due) {}
 
   /** Something that a section cannot yet show or say. */
-  public record Gap(String section, String text) {}
+  public record Gap(String section, String text, boolean blocking) {}
 
   public PeriodReportTemplate template() {
     return PeriodReportTemplate.of(type).orElseThrow();
@@ -156,7 +162,7 @@ public record PeriodReportView(
     List<SectionGap> found = new ArrayList<>();
     for (Gap gap : gaps) {
       if (gap.section().equals(section.id())) {
-        found.add(new SectionGap(gap.text(), found.isEmpty() && section.isMissing()));
+        found.add(new SectionGap(gap.text(), gap.blocking()));
       }
     }
     return found;

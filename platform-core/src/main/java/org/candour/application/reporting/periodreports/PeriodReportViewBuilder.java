@@ -4,9 +4,15 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.PrintGaps;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.document.pdf.PlainPassages;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Sentence;
@@ -81,9 +87,20 @@ final class PeriodReportViewBuilder {
                                 + ", due "
                                 + LondonTime.format(asked.due())
                                 + ".")
-                    .orElse("No text has been written.")));
+                    .orElse("No text has been written."),
+                section.isMissing()));
       }
       recordGaps.stream().filter(gap -> gap.section().equals(template.id())).forEach(gaps::add);
+      Stream.concat(
+              PrintGaps.in(
+                  section.printed(false).with(TablePassages.of(section.tables())),
+                  frozenOn.isEmpty() ? section.text() : "")
+                  .stream(),
+              sections.size() == 1 && report.isWhole()
+                  ? gapsAroundSections(tables).stream()
+                  : Stream.empty())
+          .forEach(
+              gap -> gaps.add(new PeriodReportView.Gap(template.id(), gap.text(), gap.blocking())));
     }
     LocalDate day = frozenOn.orElse(summaries.day());
     return new PeriodReportView(
@@ -109,7 +126,7 @@ final class PeriodReportViewBuilder {
     return new PeriodReportView.Section(
         template,
         report.template().sections().indexOf(template) + 1,
-        status.map(started -> started.text(id)).orElse(""),
+        status.map(started -> text(started, id)).orElse(ReportText.EMPTY),
         status.map(started -> started.revision(id)).orElse(0L),
         status
             .map(started -> started.edits().get(id))
@@ -123,6 +140,28 @@ final class PeriodReportViewBuilder {
                         asked.author(), name(asked.author()), asked.due())),
         status.isPresent() && report.canWrite(id),
         tables.stream().filter(table -> table.section().equals(id)).toList());
+  }
+
+  static ReportText text(PeriodReportStatus status, String section) {
+    return Optional.ofNullable(status.edits().get(section))
+        .map(entry -> ReportText.stored(status.text(section), entry.event().answers()))
+        .orElse(ReportText.EMPTY);
+  }
+
+  private List<SectionGap> gapsAroundSections(List<ReportTable> tables) {
+    List<String> texts = new ArrayList<>(PeriodReportPaper.partners(request.caller()));
+    texts.add(report.type().name());
+    report.template().strapline().ifPresent(texts::add);
+    report
+        .template()
+        .parts()
+        .forEach(part -> texts.add(part.name() + " " + part.introduction().orElse("")));
+    tables.stream()
+        .filter(ReportBrief::isBrief)
+        .flatMap(brief -> TablePassages.ofBrief(brief).stream())
+        .flatMap(PlainPassages::texts)
+        .forEach(texts::add);
+    return PrintGaps.around(LetterheadService.texts(request), texts.stream());
   }
 
   private Optional<String> role(PeriodReportTemplate.Section section, JournalEntry edit) {

@@ -10,11 +10,13 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Strictness;
 
 /**
  * A report that is about to be sent for approval, or the reasons why it cannot be. It is prepared
@@ -25,7 +27,7 @@ record ReportDispatch(List<Reason> refusal, Optional<PaperDispatch> ready) {
   static final Reason NOT_STARTED =
       Reason.integrity("review", "This report has not been started.").withRemedy("Start it first.");
 
-  static ReportDispatch of(LocatedReport report) {
+  static ReportDispatch of(LocatedReport report, Strictness strictness) {
     Optional<Step> step = report.template().draftingStep(report.type());
     if (report.matter().isEmpty() || step.isEmpty()) {
       return refused(NOT_STARTED);
@@ -55,6 +57,14 @@ record ReportDispatch(List<Reason> refusal, Optional<PaperDispatch> ready) {
                 reasons.add(
                     Reason.input(
                         section.id(), "Write the section “" + section.template().name() + "”.")));
+    for (PeriodReportView.Section section : view.sections()) {
+      reasons.addAll(
+          PrintGaps.refusal(
+              section.id(),
+              section.template().name(),
+              PrintGaps.in(section.printed(false), section.text()),
+              strictness));
+    }
     if (!reasons.isEmpty()) {
       return new ReportDispatch(reasons, Optional.empty());
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Logo;
 import org.candour.document.upload.UploadReader;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.people.ContactDetails;
 import org.candour.proof.ByteString;
 
 /** Manages the contact details and logo on a partnership's letters and reports. */
@@ -33,8 +35,7 @@ public record LetterheadService(QueryRunner queries) {
   private static final int MAX_ADDRESS_LINES = 8;
   private static final int MAX_TELEPHONE_LENGTH = 40;
   private static final int MAX_EMAIL_LENGTH = 254;
-  private static final Pattern TELEPHONE =
-      Pattern.compile("\\+?[0-9(][0-9 ()-]{5,}(?i: ?(ext|extension|x)\\.? ?[0-9]+)?");
+
   private static final Pattern EMAIL = Pattern.compile("[^@\\s]+@[^@\\s]+\\.[^@\\s]+");
 
   /**
@@ -125,17 +126,18 @@ public record LetterheadService(QueryRunner queries) {
       errors.add(
           Reason.input("address", "The address must be no more than 8 lines and 400 characters."));
     }
-    if (!isEmptyOrMatches(row.telephone(), MAX_TELEPHONE_LENGTH, TELEPHONE)) {
+    if (!isEmptyOrMatches(
+        row.telephone(), MAX_TELEPHONE_LENGTH, ContactDetails::isTelephoneNumber)) {
       errors.add(Reason.input("telephone", "Enter a telephone number, like 01632 960 001."));
     }
-    if (!isEmptyOrMatches(row.email(), MAX_EMAIL_LENGTH, EMAIL)) {
+    if (!isEmptyOrMatches(row.email(), MAX_EMAIL_LENGTH, EMAIL.asMatchPredicate())) {
       errors.add(Reason.input("email", "Enter an email address, like name@example.org."));
     }
     return errors;
   }
 
-  private static boolean isEmptyOrMatches(String text, int maxLength, Pattern format) {
-    return text.isEmpty() || (text.length() <= maxLength && format.matcher(text).matches());
+  private static boolean isEmptyOrMatches(String text, int maxLength, Predicate<String> valid) {
+    return text.isEmpty() || (text.length() <= maxLength && valid.test(text));
   }
 
   /** Returns the caller's letterhead within an existing request. */
@@ -152,13 +154,24 @@ public record LetterheadService(QueryRunner queries) {
     LetterheadRow row = stored(request);
     return new Letterhead(
         request.caller().framework().name(),
-        Stream.of(
-                String.join(
-                    ", ", row.address().lines().map(line -> line.replaceFirst(",$", "")).toList()),
-                row.telephone().isEmpty() ? "" : "Telephone: " + row.telephone(),
-                row.email().isEmpty() ? "" : "Email: " + row.email())
-            .filter(line -> !line.isEmpty())
-            .toList(),
+        contact(row),
         row.hasLogo() ? Optional.of(Logo.ofStored(row.logo().array())) : Optional.empty());
+  }
+
+  /** Returns the letterhead's words. */
+  public static List<String> texts(RequestContext request) {
+    return Stream.concat(
+            Stream.of(request.caller().framework().name()), contact(stored(request)).stream())
+        .toList();
+  }
+
+  private static List<String> contact(LetterheadRow row) {
+    return Stream.of(
+            String.join(
+                ", ", row.address().lines().map(line -> line.replaceFirst(",$", "")).toList()),
+            row.telephone().isEmpty() ? "" : "Telephone: " + row.telephone(),
+            row.email().isEmpty() ? "" : "Email: " + row.email())
+        .filter(line -> !line.isEmpty())
+        .toList();
   }
 }

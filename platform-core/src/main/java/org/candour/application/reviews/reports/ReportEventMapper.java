@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ record ReportEventMapper(ReportView report) {
   /** Returns no events for a save that changes nothing, so that it does not undo a sign-off. */
   List<JournalEvent> eventsFor(ReportCommand command) {
     if (command instanceof ReportCommand.SaveReportSection save) {
-      return save(save);
+      return saveAndMove(save);
     }
     if (command instanceof ReportCommand.CheckReportText check) {
       return List.of(check(check));
@@ -54,28 +55,69 @@ record ReportEventMapper(ReportView report) {
                 new Value.Text(ReportText.normalise(changes.reason())))));
   }
 
+  /** Saves a section, and any other from which its new recommendations came. */
+  private List<JournalEvent> saveAndMove(ReportCommand.SaveReportSection command) {
+    Optional<ReportSection> open =
+        report.section(command.section()).filter(found -> report.canEdit());
+    MovedRecommendations moved =
+        new MovedRecommendations(
+            command.recommendations().orElse(List.of()).stream()
+                .map(ReportText::normalise)
+                .filter(item -> open.isPresent() && !open.get().recommendations().contains(item))
+                .toList());
+    List<JournalEvent> events =
+        new ArrayList<>(save(open.map(section -> moved.from(section, command)).orElse(command)));
+    for (ReportSection other : report.sections()) {
+      if (!moved.items().isEmpty() && !other.id().equals(command.section())) {
+        events.addAll(save(moved.from(other, unchanged(other))));
+      }
+    }
+    // The chair's own amendment leaves the report with the chair.
+    if (!events.isEmpty() && report.staysWithEditor()) {
+      events.add(submission(report.reader()));
+    }
+    return events;
+  }
+
+  private ReportCommand.SaveReportSection unchanged(ReportSection section) {
+    return new ReportCommand.SaveReportSection(
+        report.review().review(),
+        section.id(),
+        Optional.of(section.content().asMarkdown()),
+        section.revision(),
+        Map.of(),
+        true,
+        Optional.empty());
+  }
+
   private List<JournalEvent> save(ReportCommand.SaveReportSection command) {
-    Optional<String> text = command.text().map(ReportText::normalise);
+
     Optional<ReportSection> section =
         report.section(command.section()).filter(found -> report.canEdit());
+    ReportText before = section.map(ReportSection::content).orElse(ReportText.EMPTY);
+    Optional<ReportText> text =
+        command.text().map(typed -> before.revised(typed, command.markdown()));
     Map<String, Value> answers = changedAnswers(command, section);
     if (section.isPresent()) {
       ReportSection current = section.get();
-      boolean sameText = text.map(current.text()::equals).orElse(current.edit().isEmpty());
+      boolean sameText = text.map(before::equals).orElse(current.edit().isEmpty());
       if (sameText && answers.isEmpty()) {
         return List.of();
       }
       SectionedDocument.requireRevision(current.revision(), command.revision(), () -> report);
       if (sameText) {
         // Answering a question does not stop drafted text from following the record.
-        text = current.edit().map(edit -> current.text());
+        text = current.edit().map(edit -> before);
       }
     }
-    text.ifPresent(written -> answers.put(ReportEvent.ReportSectionSaved.TEXT, value(written)));
-    JournalEvent saved =
-        new ReportEvent.ReportSectionSaved(command.review(), command.section(), answers);
-    // The chair's own amendment leaves the report with the chair.
-    return report.staysWithEditor() ? List.of(saved, submission(report.reader())) : List.of(saved);
+    text.ifPresent(
+        written ->
+            answers.putAll(
+                written.isEmpty()
+                    ? Map.of(ReportEvent.ReportSectionSaved.TEXT, new Value.Nil())
+                    : written.toAnswers(ReportEvent.ReportSectionSaved.TEXT)));
+    return List.of(
+        new ReportEvent.ReportSectionSaved(command.review(), command.section(), answers));
   }
 
   private static Map<String, Value> changedAnswers(
@@ -94,7 +136,23 @@ record ReportEventMapper(ReportView report) {
                 changed.put(ReportEvent.ReportSectionSaved.ANSWER + question, value(answer));
               }
             });
+    command
+        .recommendations()
+        .map(
+            typed ->
+                typed.stream().map(ReportText::normalise).filter(item -> !item.isEmpty()).toList())
+        .filter(
+            items -> !items.equals(section.map(ReportSection::recommendations).orElse(List.of())))
+        .ifPresent(items -> putRecommendations(items, changed));
     return changed;
+  }
+
+  private static void putRecommendations(List<String> items, Map<String, Value> answers) {
+    String key = ReportEvent.ReportSectionSaved.RECOMMENDATION;
+    answers.put(key + 1, new Value.Nil());
+    for (int index = 0; index < items.size(); index++) {
+      answers.put(key + (index + 1), value(items.get(index)));
+    }
   }
 
   private static Value value(String text) {

@@ -16,7 +16,11 @@ import org.candour.engine.reports.ReportStatus;
 /** Finds what each section of a review's report lacks, for its writer and its signer. */
 record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedText unchecked) {
 
-  List<SectionGap> of(ReportTemplate.Section section, String text, List<ReportQuestion> questions) {
+  List<SectionGap> of(
+      ReportTemplate.Section section,
+      String text,
+      List<ReportQuestion> questions,
+      List<String> recommendations) {
     List<SectionGap> gaps = new ArrayList<>();
     unchecked.gap(section.id()).ifPresent(gaps::add);
     if (content.isEmpty(section)) {
@@ -25,17 +29,19 @@ record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedT
       gaps.add(SectionGap.advice("Not written: it only repeats the record"));
     }
     if (content.status().state() != ReportStatus.State.SIGNED_OFF) {
-      questions.forEach(question -> question.gap().ifPresent(gaps::add));
+      questions.forEach(question -> question.gap(recommendations).ifPresent(gaps::add));
     }
     if (section.shows().contains(ReportTemplate.Listing.FAMILY)) {
       subjects.forEach(subject -> unrecordedDetails(subject).ifPresent(gaps::add));
     }
     if (text.contains(RestrictedWords.MARKER)
+        || recommendations.stream().anyMatch(item -> item.contains(RestrictedWords.MARKER))
         || questions.stream()
             .anyMatch(question -> question.answer().contains(RestrictedWords.MARKER))) {
       gaps.add(SectionGap.advice("Restricted words are withheld"));
     }
-    if (content.actions().isEmpty() && !Recommendations.in(section.name(), text).isEmpty()) {
+    if (content.actions().isEmpty()
+        && recommendations.stream().anyMatch(SuggestedRecommendations::isSomething)) {
       gaps.add(SectionGap.advice("Recommendations have no actions"));
     }
     return gaps;

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.application.common.sections.ReportText;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.reports.ReportStatus;
@@ -15,6 +16,7 @@ enum ReportLayout {
   static final int CURRENT = 3;
 
   private static final int FIRST_WITH_SOURCES = 3;
+  private static final int FIRST_IN_MARKDOWN = 3;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {
@@ -31,6 +33,12 @@ enum ReportLayout {
   /** Whether drafted text gives its sources and dates. */
   static boolean citesSources(ReportStatus status) {
     return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT) >= FIRST_WITH_SOURCES;
+  }
+
+  /** Returns the format of drafted text. */
+  static ReportText.Format format(ReportStatus status) {
+    return ReportText.Format.of(
+        status.fixedVersion().map(ReportLayout::number).orElse(CURRENT) >= FIRST_IN_MARKDOWN);
   }
 
   private static int number(JournalEntry submission) {

@@ -2,6 +2,7 @@ package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
@@ -18,7 +19,8 @@ final class ReportPaper {
         new ArrayList<>(report.sections().stream().map(ReportSection::printed).toList());
     if (signed) {
       sections.add(
-          SectionedDocument.Section.headed("sign-off", "Sign-off").withText(status(report)));
+          SectionedDocument.Section.headed("sign-off", "Sign-off")
+              .withText(ReportText.plain(status(report))));
     }
     boolean statusOnlyAtEnd = signed && ReportLayout.of(report.status()) == ReportLayout.NARRATIVE;
     String name = report.template().name();

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.sections.SectionGap;
 
@@ -8,13 +9,25 @@ import org.candour.application.common.sections.SectionGap;
  *
  * @param required whether sign-off needs its answer
  * @param answer empty until it is answered
+ * @param listed whether the list of recommendations answers it
  */
 public record ReportQuestion(
-    String id, String label, Optional<String> hint, boolean required, String answer) {
+    String id,
+    String label,
+    Optional<String> hint,
+    boolean required,
+    String answer,
+    boolean listed) {
   /** Returns the gap that it leaves until it is answered. */
-  public Optional<SectionGap> gap() {
-    return answer.isEmpty()
-        ? Optional.of(new SectionGap("Answer “" + label + "”", required))
+  public Optional<SectionGap> gap(List<String> recommendations) {
+    String task = listed ? "Add recommendations, or enter “None”" : "Answer “" + label + "”";
+    return answer.isEmpty() && (!listed || recommendations.isEmpty())
+        ? Optional.of(new SectionGap(task, required))
         : Optional.empty();
+  }
+
+  /** Whether it needs its own box. One that the list answers has one only for earlier words. */
+  public boolean needsBox() {
+    return !listed || !answer.isEmpty();
   }
 }

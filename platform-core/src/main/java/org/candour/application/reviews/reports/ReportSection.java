@@ -1,9 +1,13 @@
 package org.candour.application.reviews.reports;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.common.sections.PrintGaps;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.drawing.Drawing;
@@ -16,7 +20,7 @@ import org.candour.engine.reports.Attribution;
  * One section of a report.
  *
  * @param genogram follows the leading tables, if the section lists a family with relatives
- * @param text the saved text, or else the draft
+ * @param content the saved text, or else the draft
  * @param draft the text that the record gives
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
  * @param edit who saved the text; empty while the section follows the record
@@ -28,14 +32,15 @@ public record ReportSection(
     int number,
     List<Passage.Table> leadingTables,
     Optional<Drawing> genogram,
-    String text,
+    ReportText content,
     List<Passage.Table> trailingTables,
     String draft,
     long revision,
     Optional<ReportView.Act> edit,
     boolean written,
     List<SectionGap> gaps,
-    List<ReportQuestion> questions) {
+    List<ReportQuestion> questions,
+    List<String> recommendations) {
 
   /** The columns of a table of labelled values, which a page shows as a summary list. */
   public static final List<String> DETAIL_COLUMNS = List.of("Item", "Details");
@@ -45,6 +50,7 @@ public record ReportSection(
     trailingTables = List.copyOf(trailingTables);
     gaps = List.copyOf(gaps);
     questions = List.copyOf(questions);
+    recommendations = List.copyOf(recommendations);
   }
 
   /** Returns the policy's hint, followed by the questions to answer; empty if there are neither. */
@@ -56,6 +62,11 @@ public record ReportSection(
             .map(Sentence::withFullStop)
             .collect(Collectors.joining(" "));
     return Optional.of(text).filter(hint -> !hint.isEmpty());
+  }
+
+  /** Returns its text without markup. */
+  public String text() {
+    return content.asPlain();
   }
 
   public String id() {
@@ -71,13 +82,14 @@ public record ReportSection(
     return gaps.stream().anyMatch(SectionGap::blocking);
   }
 
-  /** Returns the lines of its text that are recommendations. */
-  public List<String> recommendations() {
+  /** Returns the parts of its text and answers that may be recommendations. */
+  List<String> suggestions() {
     return Stream.concat(
-            Recommendations.in(template.name(), Attribution.removeFrom(text)).stream(),
+            SuggestedRecommendations.in(template.name(), Attribution.removeFrom(text())).stream(),
             questions.stream()
                 .flatMap(
-                    question -> Recommendations.in(question.label(), question.answer()).stream()))
+                    question ->
+                        SuggestedRecommendations.in(question.label(), question.answer()).stream()))
         .toList();
   }
 
@@ -91,20 +103,56 @@ public record ReportSection(
 
   /** Returns the section as it is printed. */
   public SectionedDocument.Section printed() {
-    return layOut(text, answers()).orElse("Nothing has been recorded under this heading.");
+    List<Passage> following = new ArrayList<>(answers());
+    if (!recommendations.isEmpty()) {
+      following.add(new Passage.Subheading("Recommendations"));
+      following.add(
+          new Passage.Items(
+              IntStream.range(0, recommendations.size())
+                  .mapToObj(
+                      index ->
+                          new Passage.Items.Item(
+                              (index + 1) + ".", recommendations.get(index), List.of()))
+                  .toList()));
+    }
+    return layOut(content, following).orElse("Nothing has been recorded under this heading.");
+  }
+
+  /** Returns the gaps that its characters give while it can be changed. */
+  public List<SectionGap> printGaps() {
+    return PrintGaps.in(
+        printed(),
+        text() + questions.stream().map(ReportQuestion::answer).collect(Collectors.joining()));
+  }
+
+  ReportSection withGaps(List<SectionGap> more) {
+    return new ReportSection(
+        template,
+        number,
+        leadingTables,
+        genogram,
+        content,
+        trailingTables,
+        draft,
+        revision,
+        edit,
+        written,
+        Stream.concat(gaps.stream(), more.stream()).toList(),
+        questions,
+        recommendations);
   }
 
   /** Returns only what the record lists in it. */
   public SectionedDocument.Section listed() {
-    return layOut("", List.of());
+    return layOut(ReportText.EMPTY, List.of());
   }
 
-  private SectionedDocument.Section layOut(String shownText, List<Passage.Answer> shownAnswers) {
+  private SectionedDocument.Section layOut(ReportText shownText, List<Passage> following) {
     return SectionedDocument.Section.headed(id(), heading())
         .with(leadingTables)
         .with(genogram.map(Passage.Picture::new).stream().toList())
         .withText(shownText)
-        .with(shownAnswers)
+        .with(following)
         .with(
             trailingTables.stream()
                 .flatMap(table -> Stream.<Passage>of(new Passage.Answer(table.name(), ""), table))

@@ -15,15 +15,18 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.reports.ReportTask;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.validation.Strictness;
 
 /** Commands and queries on the report that a review sends to an outside body. */
 public record ReportService(CommandRunner runner, QueryRunner queries) {
@@ -93,12 +96,33 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
         (context, opened) -> {
           ReportView before = require(context.request(), opened, command.review());
           List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
-          return require(
-              context.request(),
-              new CaseCommandHandler(context).appendAndReload(opened, events),
-              command.review());
+          ReportView after =
+              require(
+                  context.request(),
+                  new CaseCommandHandler(context).appendAndReload(opened, events),
+                  command.review());
+          if (command instanceof ReportCommand.SubmitReport
+              || command instanceof ReportCommand.RedirectReport
+              || command instanceof ReportCommand.SignOffReport) {
+            requirePrintable(after, options.strictness());
+          }
+          return after;
         },
         () -> view(user, reference, command.review()));
+  }
+
+  private static void requirePrintable(ReportView report, Strictness strictness) {
+    List<Reason> reasons =
+        report.sections().stream()
+            .flatMap(
+                section ->
+                    PrintGaps.refusal(
+                        section.id(), section.template().name(), section.printGaps(), strictness)
+                        .stream())
+            .toList();
+    if (!reasons.isEmpty()) {
+      throw RollbackException.refused(reasons);
+    }
   }
 
   private static ReportView require(

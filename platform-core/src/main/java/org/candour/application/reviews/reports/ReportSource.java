@@ -3,6 +3,7 @@ package org.candour.application.reviews.reports;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
@@ -74,7 +75,7 @@ public record ReportSource(
   }
 
   private static String quote(String text, String source) {
-    return "“" + text + "” (" + source + ")";
+    return Markdown.escape("“" + text + "” (" + source + ")");
   }
 
   /** Whether it is offered beside a section, rather than among the rest of the record. */

@@ -3,6 +3,7 @@ package org.candour.application.reviews.reports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.request.Caller;
@@ -14,6 +15,7 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.access.ReportAccess;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.reports.ReportStatus;
@@ -97,14 +99,27 @@ public record ReportView(
         : List.of();
   }
 
-  /** Returns the recommendations in its text that no action of the case repeats. */
+  /** Returns what a section's text suggests as recommendations, until the report lists some. */
+  public List<String> suggestedRecommendations(ReportSection section) {
+    return status().recommendations().isEmpty() ? section.suggestions() : List.of();
+  }
+
+  /**
+   * Returns the recommendations that no action of the case repeats. A report that lists none, such
+   * as one signed before it could, offers its suggestions.
+   */
   public List<String> recommendationsWithoutActions() {
     List<String> actions =
         caseView.assessment().plan().actions().stream()
             .map(action -> action.description().displayText())
             .toList();
     return sections.stream()
-        .flatMap(section -> section.recommendations().stream())
+        .flatMap(
+            section ->
+                Stream.concat(
+                    section.recommendations().stream(), suggestedRecommendations(section).stream()))
+        .filter(item -> !item.equals(Value.Erased.MARKER) && !item.contains(RestrictedWords.MARKER))
+        .filter(SuggestedRecommendations::isSomething)
         .filter(recommendation -> !actions.contains(recommendation))
         .distinct()
         .toList();

@@ -5,14 +5,18 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.PrintGaps;
+import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.ReportSigners;
@@ -58,13 +62,34 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         review,
         template,
         status,
-        shown,
+        withPrintGaps(shown, template, status, view),
         ReportStatus.isDecided(review, template),
         !content(shown).equals(content(current))
             || SendingRule.isSuperseded(review, view.history()),
         unchecked,
         SignerChoice.of(
             new ReportSigners(opened.caseFile(), opened.assessment(), review, template), request));
+  }
+
+  private List<ReportSection> withPrintGaps(
+      List<ReportSection> sections, ReportTemplate template, ReportStatus status, CaseView view) {
+    boolean signed = status.state() == ReportStatus.State.SIGNED_OFF;
+    List<ReportSection> checked = new ArrayList<>();
+    for (ReportSection section : sections) {
+      checked.add(
+          section.withGaps(signed ? PrintGaps.in(section.printed(), "") : section.printGaps()));
+    }
+    String signer =
+        status.awaitedChair().map(chair -> PersonNames.nameOf(view.names(), chair)).orElse("");
+    checked.set(
+        0,
+        checked
+            .get(0)
+            .withGaps(
+                PrintGaps.around(
+                    LetterheadService.texts(request),
+                    Stream.of(template.name(), template.recipient(), signer))));
+    return checked;
   }
 
   private Optional<List<ReportSection>> asSubmitted(
@@ -102,8 +127,9 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                 List.<Object>of(
                     section.leadingTables(),
                     section.genogram(),
-                    section.text(),
+                    section.content(),
                     section.answers(),
+                    section.recommendations(),
                     section.trailingTables()))
         .toList();
   }
@@ -116,7 +142,12 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       UncheckedText unchecked) {
     ReportDrafter drafter = new ReportDrafter(record, template, layout);
     SectionTextDrafter texts =
-        new SectionTextDrafter(record, template, layout, ReportLayout.citesSources(status));
+        new SectionTextDrafter(
+            record,
+            template,
+            layout,
+            ReportLayout.citesSources(status),
+            ReportLayout.format(status));
     ReportContent content = new ReportContent(template, status, record.answers(), record.plan());
     ReportGaps gaps = new ReportGaps(content, record.family().subjects(), unchecked);
     // ages are fixed at submission, so that a birthday does not outdate the report
@@ -127,11 +158,23 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     List<ReportSection> sections = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
       Optional<Value> saved = status.savedText(section.id());
-      String draft = restricted.withholdFrom(texts.text(section));
-      String text = saved.map(ReportViewBuilder::text).map(restricted::withholdFrom).orElse(draft);
+      ReportText draft = texts.text(section).map(restricted::withholdFrom);
+      Optional<JournalEntry> edit = saved.map(value -> status.edits().get(section.id()));
+      ReportText text =
+          edit.map(
+                  entry ->
+                      ReportText.stored(
+                          restricted.withholdFrom(text(saved.orElseThrow())),
+                          entry.event().answers()))
+              .orElse(draft);
+      List<String> recommendations =
+          content.recommendations(section).stream()
+              .map(ReportViewBuilder::text)
+              .map(restricted::withholdFrom)
+              .toList();
       List<ReportQuestion> questions =
           content.questions(section).stream()
-              .map(question -> question(question, content, restricted))
+              .map(question -> question(section, question, content, restricted))
               .toList();
       sections.add(
           new ReportSection(
@@ -141,14 +184,13 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
               drafter.genogram(section, agesOn),
               text,
               drafter.trailingTables(section, content.actions()),
-              draft,
+              draft.asPlain(),
               status.revision(section.id()),
-              saved
-                  .map(value -> status.edits().get(section.id()))
-                  .map(entry -> ReportView.Act.of(entry, record.view())),
+              edit.map(entry -> ReportView.Act.of(entry, record.view())),
               content.isWritten(section),
-              gaps.of(section, text, questions),
-              questions));
+              gaps.of(section, text.asPlain(), questions, recommendations),
+              questions,
+              recommendations));
     }
     return sections;
   }
@@ -161,7 +203,10 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private static ReportQuestion question(
-      PathwayQuestion question, ReportContent content, RestrictedWords restricted) {
+      ReportTemplate.Section section,
+      PathwayQuestion question,
+      ReportContent content,
+      RestrictedWords restricted) {
     return new ReportQuestion(
         question.field().id(),
         question.field().label(),
@@ -171,6 +216,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
             .answer(question)
             .map(ReportViewBuilder::text)
             .map(restricted::withholdFrom)
-            .orElse(""));
+            .orElse(""),
+        content.isListed(section, question));
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.pathway.ReportTemplate;
@@ -15,20 +16,35 @@ import org.candour.engine.reports.ReviewAnswer;
 
 /** Drafts the text of a report's sections from the narrative answers in the record. */
 record SectionTextDrafter(
-    ReviewRecord record, ReportTemplate template, ReportLayout layout, boolean citesSources) {
+    ReviewRecord record,
+    ReportTemplate template,
+    ReportLayout layout,
+    boolean citesSources,
+    ReportText.Format format) {
 
-  String text(ReportTemplate.Section section) {
+  ReportText text(ReportTemplate.Section section) {
+    return new ReportText(source(section), format);
+  }
+
+  private String source(ReportTemplate.Section section) {
     List<ReviewAnswer> answers =
         record.answers().in(section, template).stream().filter(ReviewAnswer::isNarrative).toList();
     if (answers.size() == 1 && !answers.get(0).fromAgency() && section.shows().isEmpty()) {
-      return cited(answers.get(0));
+      return headed("", cited(answers.get(0)));
     }
     return layout == ReportLayout.QUESTIONS ? underQuestions(answers) : bySubject(section);
   }
 
-  private static String underQuestions(List<ReviewAnswer> answers) {
+  private String headed(String subheading, String words) {
+    if (format == ReportText.Format.MARKDOWN) {
+      return Markdown.headed(subheading, words);
+    }
+    return subheading.isEmpty() ? words : subheading + "\n" + words;
+  }
+
+  private String underQuestions(List<ReviewAnswer> answers) {
     return answers.stream()
-        .map(answer -> ReportText.subheading(label(answer, answers)) + "\n" + answer.text())
+        .map(answer -> headed(ReportText.subheading(label(answer, answers)), answer.text()))
         .collect(Collectors.joining("\n\n"));
   }
 
@@ -60,7 +76,7 @@ record SectionTextDrafter(
     }
     return subjects.entrySet().stream()
         .filter(subject -> !subject.getValue().isEmpty())
-        .map(subject -> (subject.getKey() + "\n" + paragraphs(subject.getValue())).strip())
+        .map(subject -> headed(subject.getKey(), paragraphs(subject.getValue())).strip())
         .collect(Collectors.joining("\n\n"));
   }
 
@@ -110,7 +126,7 @@ record SectionTextDrafter(
         all.stream()
             .filter(ReviewAnswer::fromAgency)
             .allMatch(other -> other.field().equals(answer.field()));
-    return onlyQuestion && !Recommendations.isHeading(question)
+    return onlyQuestion && !SuggestedRecommendations.mentionedIn(question)
         ? "What agencies reported:"
         : ReportText.subheading(question);
   }

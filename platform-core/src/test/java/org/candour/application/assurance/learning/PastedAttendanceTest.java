@@ -8,6 +8,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.learning.Course;
+import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +20,7 @@ class PastedAttendanceTest {
         "Name\tE-mail\r\nAnn O'Neil\tAnn@Example.org\tboss@example.org\r\n\r\n\"Bo Li\" <bo@example.org>; Cy Ray <cy@example.org>\nann@example.org";
     assertThat(
             new PastedAttendance(text, List.of(new Course.Participant(4, "", "cy@example.org", "")))
-                .participants())
+                .participants(Strictness.FULL))
         .containsExactly(
             new Course.Participant(0, "Ann O'Neil", "ann@example.org", "boss@example.org"),
             new Course.Participant(0, "Bo Li", "bo@example.org", ""));
@@ -31,14 +32,14 @@ class PastedAttendanceTest {
         "Name\tManager's email\tEmail\nAnn Lee\tboss@x.org\tann@x.org",
         "Neglect course\n\nE-mail (line manager);Email;Name\nboss@x.org;ann@x.org;Ann Lee",
         "Surname,First name,Team,Manager,Supervisor email,Work email\nLee,Ann,\"A, B\",Mo,boss@x.org,ann@x.org",
-        "Name|Booked by email|Email|Manager|Attended\nAnn Lee|pa@x.org|ann@x.org|boss@x.org|Yes\nBo||bo@x.org||No show",
+        "Name|Booked by email|Email|Manager|Attended\nAnn Lee|pa@x.org|ann@x.org|boss@x.org|Yes\nBo||bo@x.org||No",
         "Name, email\nAnn Lee, ann@x.org boss@x.org",
         "Who, Email 1, Email 2\nAnn Lee, ann@x.org, boss@x.org",
         "Name and email\nAnn Lee (ann@x.org) boss@x.org",
         "Ann Lee ann@x.org boss@x.org"
       })
   void columns_follow_their_headings_or_else_the_usual_order(String text) {
-    assertThat(new PastedAttendance(text, List.of()).participants())
+    assertThat(new PastedAttendance(text, List.of()).participants(Strictness.FULL))
         .containsExactly(new Course.Participant(0, "Ann Lee", "ann@x.org", "boss@x.org"));
   }
 
@@ -59,13 +60,28 @@ class PastedAttendanceTest {
     assertThat(errors("Ann\nbo@\na@x.org b@x.org c@x.org\nd@x.org, e@x.org\nd@x.org, f@x.org"))
         .extracting(message -> message.substring(0, 6))
         .containsExactly("Line 1", "Line 2", "Line 3", "Line 5");
+    assertThat(errors("Email,Attended\na@x.org,Sick"))
+        .singleElement()
+        .asString()
+        .contains("Line 2", "Write “Attended” or");
     assertThat(errors(" ")).containsExactly("Paste the list of participants.");
   }
 
   private static List<String> errors(String text) {
     Outcome<?> outcome =
-        assertThrows(RollbackException.class, new PastedAttendance(text, List.of())::participants)
+        assertThrows(
+                RollbackException.class,
+                () -> new PastedAttendance(text, List.of()).participants(Strictness.FULL))
             .outcome();
     return ((Outcome.Refused<?>) outcome).reasons().stream().map(Reason::message).toList();
+  }
+
+  @Test
+  void reads_the_usual_words_only_for_a_released_client() {
+    PastedAttendance list =
+        new PastedAttendance("Name,Email,Attendance\nA,a@x.org,Yes\nB,b@x.org,No show", List.of());
+    assertThat(list.participants(Strictness.STRICT))
+        .containsExactly(new Course.Participant(0, "A", "a@x.org", ""));
+    assertThrows(RollbackException.class, () -> list.participants(Strictness.FULL));
   }
 }

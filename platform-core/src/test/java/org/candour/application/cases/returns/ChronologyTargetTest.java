@@ -114,18 +114,21 @@ class ChronologyTargetTest {
                 .formatted("x".repeat(201)));
 
     assertThat(taken(preview))
-        .containsExactly("December 2026|after school||=SUM(A1) was on the wall|");
+        .containsExactly(
+            "14 January 2026|||Seen|",
+            "14 January 2026|||Seen|",
+            "December 2026|after school||=SUM(A1) was on the wall|");
     assertThat(preview.canSave()).isTrue();
     assertThat(String.join("\n", messages(preview.leftOut())))
         .containsSubsequence(
             "2 Column A: “31/2/26” is not a real date",
             "3 Column D: “What happened” is empty",
             "4 Column A: “14 January 2062” is in the future",
-            "5 Column B: “25:00” is not a real time",
-            "6 Column C:",
-            "200 characters or fewer",
             "7 Column D: The formula has no result",
             "8 Repeats the headings");
+    assertThat(messages(preview.guesses()).toString())
+        .containsSubsequence(
+            "5 Column B: “25:00” is not a real time", "6 Column C:", "200 characters or fewer");
   }
 
   @Test
@@ -247,13 +250,14 @@ class ChronologyTargetTest {
             ImportChoices.NONE);
 
     assertThat(preview.parsedRows())
-        .singleElement()
+        .hasSize(2)
+        .first()
         .extracting(
             entry -> entry.values().get(Chronology.EVENT),
             entry -> entry.values().get(Chronology.SEEN))
         .containsExactly(new Value.Text("c. 14/1/26: A visit"), new Value.YesNo(true));
-    assertThat(messages(preview.leftOut()).get(1))
-        .startsWith("3 Column C: Enter yes, no or not known");
+    assertThat(messages(preview.guesses()).toString())
+        .contains("3 Column C: “maybe” is not understood. Enter yes, no or not known");
   }
 
   @Test
@@ -359,8 +363,12 @@ class ChronologyTargetTest {
             "Mila, John Reed and John Cole",
             "Yes (not known who)",
             "Yes (not known who)",
-            "No");
+            "No",
+            "",
+            "",
+            "",
+            "");
     assertThat(preview.parsedRows().toString()).doesNotContain("Mila", "John");
-    assertThat(messages(preview.leftOut()).get(1)).contains("“John Reed” or “John Cole”");
+    assertThat(messages(preview.guesses()).toString()).contains("“John Reed” or “John Cole”");
   }
 }

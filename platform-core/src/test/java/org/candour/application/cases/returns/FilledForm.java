@@ -7,6 +7,8 @@ import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.apache.poi.xwpf.usermodel.XWPFTableCell;
+import org.apache.xmlbeans.XmlException;
+import org.apache.xmlbeans.XmlObject;
 import org.candour.document.pdf.DocxWriter;
 
 /** A blank Word form that a test fills in with POI, which shares no code with the writer. */
@@ -56,6 +58,27 @@ public record FilledForm(XWPFDocument document) {
   FilledForm without(String heading) {
     document.removeBodyElement(document.getPosOfTable(table(heading)));
     return this;
+  }
+
+  /** Replaces what a box holds with some WordprocessingML. */
+  FilledForm holding(String heading, String blocks) throws XmlException {
+    box(heading).getCTTc().set(fragment(blocks));
+    return this;
+  }
+
+  /** Adds paragraphs to the end of the form, given the WordprocessingML inside each. */
+  FilledForm ending(String... paragraphs) throws XmlException {
+    for (String runs : paragraphs) {
+      document.createParagraph().getCTP().set(fragment(runs));
+    }
+    return this;
+  }
+
+  private static XmlObject fragment(String xml) throws XmlException {
+    return XmlObject.Factory.parse(
+        "<xml-fragment xmlns:w='http://schemas.openxmlformats.org/wordprocessingml/2006/main' xmlns:v='urn:schemas-microsoft-com:vml'>"
+            + xml
+            + "</xml-fragment>");
   }
 
   public byte[] bytes() throws IOException {

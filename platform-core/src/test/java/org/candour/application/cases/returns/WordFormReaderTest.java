@@ -2,6 +2,10 @@ package org.candour.application.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.document.text.SampleFiles.paragraph;
+import static org.candour.document.text.SampleFiles.run;
+import static org.candour.document.text.SampleFiles.table;
+import static org.candour.document.text.SampleFiles.tableRow;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -17,7 +21,9 @@ import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.candour.application.common.command.Outcome;
 import org.candour.document.convert.LibreOffice;
 import org.candour.document.pdf.DocxWriter;
+import org.candour.document.text.Remarks;
 import org.candour.document.upload.UploadReader;
+import org.candour.document.visible.VisibleText;
 import org.candour.document.worker.FileContent;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
@@ -138,11 +144,11 @@ class WordFormReaderTest {
         .containsEntry("secured", new Value.YesNo(true))
         .doesNotContainKey("changed");
     assertThat(reading.unplaced()).containsExactly("See also our letter.");
+    assertThat(reading.answers().get(1).remarks())
+        .containsExactly("The text below the box is read as its answer.");
     assertThat(String.join("\n", reading.notes()))
-        .contains(
-            "tracked changes",
-            "below the box for “What did",
-            "“What have you changed?” is not in this file");
+        .contains("tracked changes", "“What have you changed?” is not in this file");
+
     assertThat(events(reading.events()))
         .containsExactly(
             "Date: 22 July 2026; What happened: Referred.; Child seen: No.",
@@ -222,7 +228,10 @@ class WordFormReaderTest {
         .containsOnlyKeys("voice", "events")
         .containsEntry("voice", new Value.Text("Nothing."));
     assertThat(reading.unplaced())
-        .containsExactly("Who else was there?\nAn aunt", "Key events, row 2: Robin Ward");
+        .containsExactly(
+            "Who else was there?\nAn aunt",
+            "In place of the hint for “What did the child say?”: An older hint.",
+            "Key events, row 2: Robin Ward");
   }
 
   @Test
@@ -242,8 +251,7 @@ class WordFormReaderTest {
   }
 
   @Test
-  void reads_nothing_from_a_form_with_blacked_out_text_or_an_agencys_own_layout()
-      throws IOException {
+  void reads_neither_blacked_out_text_nor_an_agencys_own_layout() throws IOException {
     FilledForm redacted = FilledForm.of(FORM).answer("What was", "Our source is next door.");
     redacted
         .box("What was")
@@ -289,5 +297,142 @@ class WordFormReaderTest {
 
     assertThat(answer.value().map(Value::displayText)).isEqualTo(Optional.ofNullable(expected));
     assertThat(answer.problem().isEmpty()).isEqualTo(expected != null);
+  }
+
+  private static WrittenAnswer involvement(String blocks) throws Exception {
+    return read(FilledForm.of(FORM).holding("What was", blocks)).answers().get(0);
+  }
+
+  private static void assertNoRemarks(FormReading reading) {
+    assertThat(reading.values()).containsKeys("involvement", "events");
+    assertThat(reading.notes()).isEmpty();
+    assertThat(reading.unplaced()).isEmpty();
+    assertThat(reading.answers()).flatExtracting(WrittenAnswer::remarks).isEmpty();
+    assertThat(reading.events()).extracting(WrittenChronology.Event::message).containsOnly("");
+  }
+
+  private static FilledForm ordinary() throws Exception {
+    return FilledForm.of(FORM)
+        .row("Date", 1, "14/1/2026", "Admitted.")
+        .holding(
+            "What was",
+            "<w:p><w:pPr><w:pStyle w:val='ListBullet'/><w:jc w:val='both'/></w:pPr><w:bookmarkStart w:id='0' w:name='_GoBack'/><w:bookmarkEnd w:id='0'/><w:proofErr w:type='spellStart'/><w:r><w:lastRenderedPageBreak/></w:r>"
+                + run(
+                    "<w:b/><w:noProof/><w:color w:val='FF0000'/><w:highlight w:val='yellow'/><w:lang w:val='en-US'/>",
+                    "Seen ")
+                + "<w:hyperlink w:anchor='_top'>"
+                + run("<w:u w:val='single'/>", "twice.")
+                + "</w:hyperlink></w:p>");
+  }
+
+  @Test
+  void an_ordinary_form_gives_no_remarks() throws Exception {
+    assertNoRemarks(read(ordinary()));
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "docx," + DocxWriter.TYPE,
+    "doc,application/x-ole-storage",
+    "odt,application/vnd.oasis.opendocument.text"
+  })
+  void an_ordinary_form_gives_no_remarks_after_libreoffice_saves_it(String format, String type)
+      throws Exception {
+    assertNoRemarks(
+        done(
+            read(
+                FORM,
+                LibreOffice.save(ordinary().bytes(), "docx", "MS Word 2007 XML", format),
+                type)));
+  }
+
+  @Test
+  void an_address_on_black_shading_is_a_bar_with_a_remark() throws Exception {
+    WrittenAnswer answer =
+        involvement(
+            "<w:p>"
+                + run("", "Now at ")
+                + run(
+                    "<w:color w:val='000000'/><w:shd w:val='clear' w:fill='000000'/>",
+                    "4 Quarry Lane")
+                + "</w:p>");
+
+    assertThat(answer.text()).isEqualTo("Now at ████");
+    assertThat(answer.remarks()).containsExactly(VisibleText.CONCEALED);
+  }
+
+  @Test
+  void micrograms_stay_micrograms() throws Exception {
+    assertThat(
+            involvement(
+                    "<w:p>"
+                        + run("", "50 ")
+                        + run("<w:rFonts w:ascii='Symbol'/>", "m")
+                        + run("", "g")
+                        + "</w:p>")
+                .text())
+        .isEqualTo("50 µg");
+  }
+
+  @Test
+  void a_missed_appointment_stays_in_its_column() throws Exception {
+    String expected = "| Visit | Attended | Missed |\n| --- | --- | --- |\n| First |  | X |";
+    FilledForm pasted = FilledForm.of(FORM);
+    pasted.table("What was").createRow();
+    for (int cell = 0; cell < 4; cell++) {
+      pasted.table("What was").getRow(1 + cell / 2).addNewTableCell();
+    }
+    pasted.row("What was", 1, "Visit", "Attended", "Missed").row("What was", 2, "First", "", "X");
+
+    assertThat(read(pasted).values()).containsEntry("involvement", new Value.Text(expected));
+    assertThat(
+            involvement(
+                    table(tableRow("Visit", "Attended", "Missed") + tableRow("First", "", "X"))
+                        + paragraph("Rebooked."))
+                .text())
+        .isEqualTo(expected + "\n\nRebooked.");
+  }
+
+  @Test
+  void an_embedded_file_outside_the_boxes_is_mentioned() throws Exception {
+    assertThat(read(ordinary().ending("<w:r><w:object><v:shape/></w:object></w:r>")).notes())
+        .containsExactly("Below “Key events”: " + Remarks.EMBEDDED);
+  }
+
+  @Test
+  void words_typed_over_a_hint_are_the_answer() throws Exception {
+    WrittenAnswer answer =
+        read(FilledForm.of(form(REFERENCE, INVOLVEMENT.withHint("A bruised ear."))))
+            .answers()
+            .get(0);
+
+    assertThat(answer.text()).isEqualTo("A bruised ear.");
+    assertThat(answer.remarks()).singleElement().asString().contains("in place of the hint");
+  }
+
+  @Test
+  void a_floating_signature_does_not_stop_the_form_being_read() throws Exception {
+    FormReading signed =
+        read(
+            ordinary()
+                .ending(
+                    "",
+                    "<w:r><w:pict><v:shape style='position:absolute;width:70pt;height:20pt'><v:imagedata/></v:shape></w:pict></w:r>",
+                    ""));
+
+    assertThat(signed.values()).containsKeys("involvement", "events");
+    assertThat(signed.notes()).containsExactly("Below “Key events”: " + Remarks.PICTURE);
+  }
+
+  @Test
+  void a_remark_about_an_event_is_beside_it() throws Exception {
+    FilledForm filled =
+        ordinary()
+            .holding(
+                "Date",
+                "<w:p>" + run("<w:strike/>", "13/1/2026") + run("", "14/1/2026") + "</w:p>");
+
+    assertThat(read(filled).events().get(0).message()).isEqualTo(VisibleText.STRUCK);
   }
 }

@@ -57,10 +57,10 @@ class DirectoryImportTest {
 
     ImportResult result = done(importer(unit).confirm(file, choices));
 
-    assertThat(result.preview().leftOut()).extracting(RowMessage::row).containsExactly(1, 2, 4, 5);
+    assertThat(result.preview().leftOut()).extracting(RowMessage::row).containsExactly(1, 2, 5);
     assertThat(unit.directory().organisations())
         .extracting(Organisation::displayName)
-        .containsExactly("Mill School", "Mill School (Ashby)", "St Mary's (Ashby)");
+        .containsExactly("Mill School", "Mill School (Ashby)", "St Mary's (Ashby)", "Weir School");
     Organisation mill = unit.directory().organisations().get(0);
     assertThat(mill.mailbox()).contains("office@mill.example");
     assertThat(mill.telephone()).contains("01632960001");
@@ -109,6 +109,13 @@ class DirectoryImportTest {
 
     ImportChoices withContacts =
         new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of("invite-contacts"));
+    assertThat(
+            done(importer(unit)
+                    .confirm(
+                        csv("Name,DSL,DSL email,Gone\nMill School,Jo,jo@school.example,x"),
+                        withContacts))
+                .saved())
+        .isFalse();
     assertThat(done(importer(unit).confirm(file, withContacts)).links()).hasSize(1);
 
     assertThat(unit.directory().organisations()).hasSize(2);
@@ -135,13 +142,22 @@ class DirectoryImportTest {
     TableImport importer = importer(DirectoryFixture.on(db));
 
     ImportPreview<?> preview =
-        importer.preview(file, new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of()));
+        importer.preview(
+            file,
+            new ImportChoices(
+                Map.of(),
+                Map.of(
+                    new ColumnText("agency", ""),
+                    "schools",
+                    new ColumnText(
+                        "status", "EstablishmentStatus (name): Open, but proposed to close"),
+                    "open"),
+                Set.of()));
 
     assertThat(preview.taken()).extracting(row -> row.row()).containsExactly(4);
     assertThat(preview.leftOut())
         .extracting(RowMessage::message)
-        .contains(
-            "Column B: Closed: the list says “Closed”.", "Column D: Closed on 31 March 2015.");
+        .contains("Column D: Closed on 31 March 2015.");
     assertThat(
             importer
                 .preview(

@@ -53,6 +53,11 @@ class NameRedactorTest {
         List.of(
             new Passage.Words("Reed"),
             new Passage.Heading("Reed"),
+            new Passage.Subheading("Reed"),
+            new Passage.Items(
+                List.of(
+                    new Passage.Items.Item(
+                        "1.", "Reed", List.of(new Passage.Items.Item("", "Reed", List.of()))))),
             new Passage.Chapter("Reed", true),
             new Passage.Contents(),
             new Passage.Lead("Reed"),

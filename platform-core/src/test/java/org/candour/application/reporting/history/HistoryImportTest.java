@@ -56,6 +56,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ActionSummary.Status;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,12 +193,13 @@ class HistoryImportTest {
                 """),
             Map.of(new ColumnText("type", ""), "rapid"));
 
-    assertThat(result.preview().taken()).hasSize(1);
+    assertThat(result.preview().taken()).hasSize(2);
+    assertThat(view("C").review().dates().decided()).isEmpty();
+    assertThat(result.preview().guesses().toString()).contains("is before the referral");
     assertThat(result.preview().leftOut().toString())
         .contains(
             "is not a day or a month",
             "is in the future",
-            "is before the referral",
             "no reference",
             "the same as in",
             "no date of referral");
@@ -241,8 +243,8 @@ class HistoryImportTest {
     assertThat(unanswered.saved()).isFalse();
     assertThat(unanswered.preview().values())
         .contains(
-            new ImportPreview.ValueMatch("status", GREEN, 2, "", 1),
-            new ImportPreview.ValueMatch("status", GREEN, 2, "", 2));
+            new ImportPreview.ValueMatch("status", GREEN, 2, "", 1, false),
+            new ImportPreview.ValueMatch("status", GREEN, 2, "", 2, false));
 
     save(
         ACTIONS,
@@ -344,14 +346,14 @@ class HistoryImportTest {
     String plan =
         """
         Review,Recommendation,Action,Agency,Status
-        Child A,Share what is known about the whole famly.,Brief staff.,police,Ongoing
-        ,,Brief staff.,council,Ongoing
+        Child A,Share what is known about the whole famly.,Brief staff.,police,In progress
+        ,,Brief staff.,council,In progress
         """;
     save(ACTIONS, csv(plan), Map.of());
 
     save(
         ACTIONS,
-        csv(plan.replace("famly", "family").replace("council,Ongoing", "council,Done")),
+        csv(plan.replace("famly", "family").replace("council,In progress", "council,Completed")),
         Map.of());
 
     assertThat(items("RR 01/24", Kind.RECOMMENDATION))
@@ -369,8 +371,8 @@ class HistoryImportTest {
         csv(
             """
             Review,Action,Agency,Due date,Status,Date completed,Effect,Date checked
-            RR 01/24,Brief staff.,police,1/10/2024,Ongoing,,,
-            RR 01/24,Audit calls.,police,1/10/2024,Done,14/11/2024,Improved,20/5/2025
+            RR 01/24,Brief staff.,police,1/10/2024,In progress,,,
+            RR 01/24,Audit calls.,police,1/10/2024,Completed,14/11/2024,Improved,20/5/2025
             """),
         Map.of());
 
@@ -515,7 +517,15 @@ class HistoryImportTest {
     E,14/1/2025,30/1/2025,,Closed
     F,14/1/2025,30/1/2025,30/6/2025,
     """),
-        Map.of(new ColumnText("type", ""), "rapid"));
+        Map.of(
+            new ColumnText("type", ""),
+            "rapid",
+            new ColumnText("status", "Date closed: Ongoing"),
+            "unfinished",
+            new ColumnText("status", "Open"),
+            "unfinished",
+            new ColumnText("status", "Closed"),
+            "finished"));
     save(REVIEWS, csv("Ref,Type,Referred\nG,rapid,14/1/2015"), Map.of());
 
     assertThat(
@@ -535,7 +545,11 @@ class HistoryImportTest {
     RR 01/24,Audit calls.,30/6/30,
     RR 01/24,Write a guide.,30/6/2025,Open days were held.
     """),
-        Map.of());
+        Map.of(
+            new ColumnText("status", "Progress: Not started. No trainer yet."),
+            "not-started",
+            new ColumnText("status", "Progress: Open days were held."),
+            "reported-done"));
 
     assertThat(items("RR 01/24", Kind.ACTION))
         .extracting(item -> item.progress().status() + " " + item.progress().due().orElse(null))
@@ -561,5 +575,18 @@ class HistoryImportTest {
     assertThat(items("RR 01/24", Kind.ACTION))
         .extracting(item -> item.progress().due().map(LocalDate::toString).orElse(""))
         .containsExactly("2025-06-30", "2026-02-28", "2025-05-31", "2025-03-14", "2028-03-31", "");
+  }
+
+  @Test
+  void matches_the_usual_words_for_a_released_client_without_remembering_them() throws Exception {
+    TableFile file =
+        csv(
+            "Review,Action,Status,Progress\nRR 01/24,Brief staff.,Done,\nRR 01/24,Audit calls.,,Ongoing. Slow.\nRR 01/24,Write a guide.,Amber,");
+    TableImport importer = history().importer(panel.user("manager"), ACTIONS).orElseThrow();
+    done(importer.confirm(file, ImportChoices.NONE.under(Strictness.STRICT)));
+    assertThat(items("RR 01/24", Kind.ACTION))
+        .extracting(item -> item.progress().status().name())
+        .containsExactly("REPORTED_DONE", "IN_PROGRESS");
+    assertThat(importer.preview(file, ImportChoices.NONE).leftOut().toString()).contains("“Done”");
   }
 }

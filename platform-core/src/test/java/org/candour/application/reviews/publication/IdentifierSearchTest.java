@@ -26,6 +26,7 @@ import org.candour.document.inspect.TextBlock;
 import org.candour.document.inspect.TextInspector;
 import org.candour.document.inspect.TextLocation;
 import org.candour.document.inspect.UncheckedKind;
+import org.candour.document.table.TableSamples;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
@@ -77,6 +78,47 @@ class IdentifierSearchTest {
     return matches(SEARCH, TextBlock.of(TextLocation.BODY, text)).stream()
         .map(IdentifierMatch::kind)
         .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "&CLeanne action plan",
+        "&LPlan&RLeanne",
+        "&C&\"Arial,Bold\"&12&KFF0000Lea&Bnne&P",
+        "Plan_x000D_Leanne"
+      })
+  void finds_a_name_among_the_codes_of_a_page_header(String header) {
+    byte[] file =
+        TableSamples.xlsx(
+            "<headerFooter><firstHeader>"
+                + header.replace("&", "&amp;")
+                + "</firstHeader></headerFooter>");
+    assertThat(search("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", file))
+        .extracting(IdentifierMatch::kind)
+        .contains(IdentifierKind.NAME);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Leanne Thistlewood (lives with her sister)|Thistlewood",
+        "Leanne Thistlewood - lives with her sister Odile|Odile",
+        "Leanne [lives with d'Arcy]|d'Arcy",
+        "Leanne Thistlewood (known as lulu)|Lulu",
+        "Leanne Thistlewood (known as lee)|lee",
+        "Leanne Thistlewood (known as lee at school)|Lee",
+        "Thistlewood, leanne odile|Odile",
+        "leanne (odile marsh)|Odile"
+      })
+  void searches_for_the_names_in_an_aside_but_not_its_other_words(String entered, String name) {
+    CaseIdentifiers known = CaseIdentifiers.none();
+    known.names().add(entered);
+    IdentifierSearch search = new IdentifierSearch(known);
+    assertThat(matches(search, TextBlock.of(TextLocation.BODY, "She lives with her sister")))
+        .isEmpty();
+    assertThat(matches(search, TextBlock.of(TextLocation.BODY, "We met " + name))).isNotEmpty();
   }
 
   @Test

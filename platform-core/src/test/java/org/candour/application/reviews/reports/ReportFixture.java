@@ -60,7 +60,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
                 section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
                 section("family", List.of(ReportTemplate.Listing.FAMILY), List.of()),
                 section("facts", List.of(), facts),
-                section("analysis", List.of(), List.of()),
+                section("analysis", List.of(ReportTemplate.Listing.ACTIONS), List.of()),
                 section("decision", List.of(ReportTemplate.Listing.DECISION), List.of("reasons")),
                 section("agencies", List.of(ReportTemplate.Listing.AGENCIES), List.of()),
                 section("deciders", List.of(ReportTemplate.Listing.DECISION_MAKERS), List.of())));

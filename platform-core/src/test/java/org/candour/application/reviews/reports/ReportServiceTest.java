@@ -22,6 +22,7 @@ import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -552,5 +553,58 @@ class ReportServiceTest {
         .containsExactly(Reason.Kind.INPUT);
     assertThat(refusal(at.save("manager", "facts", "x".repeat(20_001), 0)))
         .containsExactly(Reason.Kind.INPUT);
+  }
+
+  private static ReportSection saveMarkdown(ReportFixture at, String text) {
+    at.casework()
+        .reports()
+        .execute(
+            at.user("manager"),
+            at.decided().reference(),
+            new ReportCommand.SaveReportSection(
+                REVIEW, "analysis", Optional.of(text), 0, Map.of(), true),
+            CommandOptions.now());
+    return section(at.view("manager"), "analysis");
+  }
+
+  @Test
+  void keeps_its_structure_when_a_released_client_sends_the_text_back(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    ReportSection saved = saveMarkdown(at, "## Training\nAgency\tYes\tNo\nHealth\t\t30");
+
+    at.save("manager", "analysis", saved.text(), saved.revision());
+
+    assertThat(saved.text()).isEqualTo("Training:\nAgency\tYes\tNo\nHealth\t\t30");
+    assertThat(section(at.view("manager"), "analysis").printed().passages())
+        .contains(
+            new Passage.Subheading("Training"),
+            new Passage.Table(
+                "", List.of("Agency", "Yes", "No"), List.of(List.of("Health", "", "30"))));
+  }
+
+  @Test
+  void loses_an_erased_name_inside_markup_and_keeps_its_columns(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    addRelative(at, "Sam Quill", "father");
+    saveMarkdown(at, "First\tLast\tVisits\nSam\tQuill\t3\n**Qu**ill\t\t4");
+
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new ErasureCommand.Erase(
+                List.of(
+                    new ErasureCommand.Erase.Answer(
+                        sequenceOf(at, FamilyEvent.RelativeAdded.class), "name")),
+                "Recorded in error."));
+
+    String gone = Value.Erased.MARKER;
+    assertThat(section(at.view("manager"), "analysis").content().passages())
+        .containsExactly(
+            new Passage.Table(
+                "",
+                List.of("First", "Last", "Visits"),
+                List.of(List.of(gone, gone, "3"), List.of("**" + gone, "", "4"))));
   }
 }

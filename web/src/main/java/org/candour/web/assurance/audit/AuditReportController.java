@@ -11,6 +11,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.cases.CaseService;
@@ -135,7 +136,7 @@ public class AuditReportController extends AbstractController {
         auditReportService.save(
             user(),
             reference,
-            new ReportCommand.SaveReportSection(review, id, text, revision),
+            new ReportCommand.SaveReportSection(review, id, text, revision, Map.of(), true),
             options);
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.pathway.AuditQuestion;
@@ -80,7 +81,7 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
                 id,
                 section.template().name(),
                 section.template().hint(),
-                section.text(),
+                section.content().asMarkdown(),
                 section.revision(),
                 savedBy,
                 report.canEdit(),
@@ -113,7 +114,7 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
                   reply.agency().name(),
                   reply.subject().label() + ": " + question.text(),
                   text,
-                  "“" + text + "”",
+                  Markdown.escape("“" + text + "”"),
                   sources.size() < SUGGESTED_SOURCES));
         }
       }

@@ -4,15 +4,18 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
 import org.candour.application.common.command.ScrutinyAuditCommand;
-import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.domain.form.TextInput;
 import org.candour.domain.rule.Plural;
 import org.candour.web.common.sections.PassageView;
+import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
 
 /** View model of the section editor for the draft of a scrutiny report. */
@@ -26,8 +29,7 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
               "These follow the points in your worksheets until you change them. Clear the box to go back to those.",
           ScrutinyReport.CONCLUSIONS,
               "How sound were the decisions, and what should the partnership take from this audit?",
-          ScrutinyReport.RECOMMENDATIONS,
-              "Write each recommendation as one paragraph. Each is numbered, and must be answered.");
+          ScrutinyReport.RECOMMENDATIONS, "Each recommendation is numbered, and must be answered.");
 
   public static ScrutinyEditorPage of(ScrutinyReport report, String id) {
     SectionedDocument.Section section =
@@ -37,6 +39,7 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
             .orElseThrow(NotFoundException::new);
     List<SectionEditor.Entry> outline = outline(report);
     ScrutinyAuditView.Work work = work(report);
+    boolean listed = id.equals(ScrutinyReport.RECOMMENDATIONS);
     boolean written = HINTS.containsKey(id);
     SectionEditor.Open open =
         new SectionEditor.Open(
@@ -46,16 +49,20 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
             text(work, id),
             work.revision(),
             "",
-            written,
+            written && !listed,
             written ? List.of() : PassageView.of(section));
-    return new ScrutinyEditorPage(
-        report,
+    SectionEditor editor =
         new SectionEditor(
             ScrutinyReportPage.of(report).url(),
             outline,
             open,
-            written ? sources(work) : List.of(),
-            Map.of()));
+            written ? sources(work, id) : List.of(),
+            Map.of());
+    return new ScrutinyEditorPage(
+        report,
+        listed
+            ? editor.listing(new RecommendationFields(work.recommendations(), List.of()))
+            : editor);
   }
 
   static List<SectionEditor.Entry> outline(ScrutinyReport report) {
@@ -65,21 +72,31 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
           new SectionEditor.Entry(
               section.id(),
               (outline.size() + 1) + ". " + section.heading(),
-              gaps(work(report), section.id())));
+              Stream.concat(
+                      gaps(work(report), section.id()).stream(), report.printGaps(section).stream())
+                  .toList()));
     }
     return outline;
   }
 
-  /** Returns the command that saves one section and leaves the others as they are. */
-  static ScrutinyAuditCommand saving(ScrutinyReport report, String id, String text) {
+  /**
+   * Returns the command that saves one section and leaves the others as they are. The
+   * recommendations have no text of their own, so a quotation becomes one more.
+   */
+  static ScrutinyAuditCommand saving(
+      ScrutinyReport report, String id, String text, Optional<List<String>> recommendations) {
     ScrutinyAuditView.Work work = work(report);
     return new ScrutinyAuditCommand.SaveScrutinyReport(
-        id.equals(ScrutinyReport.FINDINGS) ? text : work.findings(),
-        id.equals(ScrutinyReport.CONCLUSIONS) ? text : work.conclusions(),
+        id.equals(ScrutinyReport.FINDINGS) ? text : work.findings().asMarkdown(),
+        id.equals(ScrutinyReport.CONCLUSIONS) ? text : work.conclusions().asMarkdown(),
         id.equals(ScrutinyReport.RECOMMENDATIONS)
-            ? List.of(text.split(BLANK_LINE, -1))
+            ? Stream.concat(
+                    recommendations.orElse(work.recommendations()).stream(),
+                    Stream.of(TextInput.multiline(text)))
+                .toList()
             : work.recommendations(),
-        work.revision());
+        work.revision(),
+        true);
   }
 
   private static ScrutinyAuditView.Work work(ScrutinyReport report) {
@@ -88,13 +105,9 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
 
   private static String text(ScrutinyAuditView.Work work, String id) {
     return switch (id) {
-      case ScrutinyReport.FINDINGS ->
-          work.findings().isEmpty() ? work.assembledFindings() : work.findings();
-      case ScrutinyReport.CONCLUSIONS -> work.conclusions();
-      case ScrutinyReport.RECOMMENDATIONS ->
-          work.recommendations().stream()
-              .map(text -> text.replaceAll(BLANK_LINE, "\n"))
-              .collect(Collectors.joining("\n\n"));
+      case ScrutinyReport.FINDINGS -> work.shownFindings().asMarkdown();
+      case ScrutinyReport.CONCLUSIONS -> work.conclusions().asMarkdown();
+
       default -> "";
     };
   }
@@ -105,22 +118,28 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
           new SectionGap(
               Plural.count(work.total() - work.completed(), "worksheet") + " to complete", true));
     }
-    return HINTS.containsKey(id) && text(work, id).isEmpty()
+    boolean empty =
+        id.equals(ScrutinyReport.RECOMMENDATIONS)
+            ? work.recommendations().isEmpty()
+            : text(work, id).isEmpty();
+    return HINTS.containsKey(id) && empty
         ? List.of(new SectionGap("Not written", id.equals(ScrutinyReport.CONCLUSIONS)))
         : List.of();
   }
 
-  private static List<SectionEditor.Source> sources(ScrutinyAuditView.Work work) {
-    return ReportText.paragraphs(work.assembledFindings()).stream()
+  private static List<SectionEditor.Source> sources(ScrutinyAuditView.Work work, String id) {
+    return Stream.of(work.assembledFindings().split(BLANK_LINE, -1))
+        .map(String::strip)
+        .filter(point -> !point.isEmpty())
         .distinct()
         .map(
             point ->
                 new SectionEditor.Source(
-                    Integer.toHexString(point.body().hashCode()),
+                    Integer.toHexString(point.hashCode()),
                     "Your worksheets",
-                    point.subheading(),
-                    point.body(),
-                    point.body(),
+                    "",
+                    point,
+                    id.equals(ScrutinyReport.RECOMMENDATIONS) ? point : Markdown.escape(point),
                     true))
         .toList();
   }

@@ -25,6 +25,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.QuestionControls;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
 import org.candour.web.common.sections.SectionFlow;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,8 @@ public class ScrutinyReportController extends AbstractController {
                     .execute(
                         user(),
                         reference,
-                        ScrutinyEditorPage.saving(report, id, text.orElse("")),
+                        ScrutinyEditorPage.saving(
+                            report, id, text.orElse(""), RecommendationFields.typed(data)),
                         options)
                     .map(saved -> open())
                 : new Outcome.Changed<>(report);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.ReturnRights;
 import org.candour.application.common.request.ListRows;
@@ -15,6 +16,7 @@ import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
+import org.candour.web.common.sections.PassageView;
 
 /**
  * View model of a return that has been sent.
@@ -40,7 +42,11 @@ public record ReturnCard(
       String text,
       List<String> heads,
       List<List<String>> rows,
-      Pager pager) {}
+      Pager pager) {
+    public List<PassageView> passages() {
+      return PassageView.of(AnswerPassages.of(text));
+    }
+  }
 
   /**
    * Builds the card.

@@ -171,7 +171,7 @@ record UploadCheckForm(ReturnUpload upload, Respondents respondents, boolean sen
     String option = data.text(ReturnForm.OPTION);
     Set<String> shown = new HashSet<>(answers(data).values().keySet());
     upload.reading().answers().stream()
-        .filter(answer -> !answer.text().isEmpty())
+        .filter(answer -> !answer.text().isEmpty() || !answer.remarks().isEmpty())
         .forEach(answer -> shown.add(answer.field().id()));
     view.questions().stream()
         .filter(

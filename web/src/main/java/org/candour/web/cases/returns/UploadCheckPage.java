@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.application.cases.returns.FormReading;
 import org.candour.application.cases.returns.ReturnUpload;
 import org.candour.application.cases.returns.ReturnView;
@@ -25,6 +26,7 @@ import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.ParsedField;
 import org.candour.web.common.form.Question;
+import org.candour.web.common.sections.PassageView;
 
 /**
  * View model of the page that checks an uploaded return.
@@ -57,8 +59,13 @@ public record UploadCheckPage(
    *
    * @param text empty if it is not answered
    * @param problem why what was written could not be read; otherwise empty
+   * @param remarks how what was read differs from the file
    */
-  public record AnswerRow(Question question, String text, String problem) {}
+  public record AnswerRow(Question question, String text, String problem, List<String> remarks) {
+    public List<PassageView> passages() {
+      return PassageView.of(AnswerPassages.of(text));
+    }
+  }
 
   /** A row of the chronology. Its note is shown under what happened. */
   public record EventRow(
@@ -216,7 +223,10 @@ public record UploadCheckPage(
       Question question, Field field, Optional<WrittenAnswer> written, FormView form) {
     return written
         .filter(answer -> !answer.problem().isEmpty())
-        .map(answer -> new AnswerRow(question.asRequired(), answer.text(), answer.problem()))
+        .map(
+            answer ->
+                new AnswerRow(
+                    question.asRequired(), answer.text(), answer.problem(), answer.remarks()))
         .orElseGet(
             () ->
                 new AnswerRow(
@@ -225,7 +235,8 @@ public record UploadCheckPage(
                         .value()
                         .map(field::displayText)
                         .orElse(""),
-                    ""));
+                    "",
+                    written.map(WrittenAnswer::remarks).orElse(List.of())));
   }
 
   /** Leaves out the optional columns that no event uses. */

@@ -29,6 +29,8 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
   private static final String TEMPLATE = "imports/import.vm";
   private static final FieldError PREVIEW_CHANGED =
       FieldError.input("", "The preview has changed since you saw it. Check it, then save.");
+  private static final FieldError NO_ROWS =
+      FieldError.input("choices", "Match the values, because every row is left out");
 
   public Response start() {
     return uploadFlow().show();
@@ -50,7 +52,17 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
     }
     List<FieldError> changed = withProblems(Stream.of(PREVIEW_CHANGED), preview);
     if (!form.showed(preview)) {
-      return flow.reject(data, changed);
+      ImportPreview<?> seen = importer.preview(file, form.choicesBeforeMatching());
+      if (!form.showed(seen) || preview.hasNewsSince(seen)) {
+        // The preview has the choices. An answer about leavers does not cover what is new.
+        return flow.reject(FormData.empty(), changed);
+      }
+    }
+    if (preview.taken().isEmpty()) {
+      return flow.reject(data, withProblems(Stream.of(NO_ROWS), preview));
+    }
+    if (preview.asksAboutLeavers()) {
+      return flow.reject(data, List.of(form.leaversError()));
     }
     return flow.submit(
         data,

@@ -8,20 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportChoices.ColumnText;
 import org.candour.application.common.imports.ImportChoices.SheetChoice;
+import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.document.table.Sheet;
 import org.candour.document.table.TableCodec;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.TableLimits;
 import org.candour.proof.ByteString;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
 /** The preview's form. It carries the file's tables, so the server stores nothing in between. */
 record ImportForm(FormData data) {
+  private static final String LEAVERS = "leavers";
+
   static String encode(TableFile file) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(TableCodec.encode(file));
   }
@@ -33,9 +36,21 @@ record ImportForm(FormData data) {
             preview.sheets().stream()
                 .map(sheet -> List.of(sheet.included(), sheet.headingRow(), sheet.columns()))
                 .toList(),
-            preview.values(),
+            preview.values().stream()
+                .map(
+                    match ->
+                        List.of(
+                            match.column(),
+                            match.text(),
+                            match.rows(),
+                            match.value(),
+                            match.sheet()))
+                .toList(),
             preview.options(),
-            new TreeSet<>(preview.selectedOptions()),
+            preview.options().stream()
+                .map(option -> preview.selectedOptions().contains(option.id()))
+                .toList(),
+            preview.leaverSigns(),
             preview.taken().size(),
             preview.guesses());
     return ByteString.utf8(shown.toString()).sha256().hex();
@@ -65,7 +80,16 @@ record ImportForm(FormData data) {
     return data.is("previewed", fingerprint(preview));
   }
 
+  /** Returns the choices with the values matched as they were when the page was shown. */
+  ImportChoices choicesBeforeMatching() {
+    return choices("shown-value-");
+  }
+
   ImportChoices choices() {
+    return choices("value-");
+  }
+
+  private ImportChoices choices(String valueField) {
     Map<Integer, SheetChoice> sheets = new HashMap<>();
     for (int number = 1; number <= TableLimits.DEFAULT.sheets(); number++) {
       if (data.text("heading-" + number).matches("\\d{1,9}")) {
@@ -80,9 +104,18 @@ record ImportForm(FormData data) {
               data.text("value-column-" + index),
               data.text("value-text-" + index),
               sheet.matches("\\d{1,9}") ? Integer.parseInt(sheet) : 0),
-          data.text("value-" + index));
+          data.text(valueField + index));
     }
-    return new ImportChoices(sheets, values, Set.copyOf(data.all("option")));
+    ImportChoices choices = new ImportChoices(sheets, values, Set.copyOf(data.all("option")));
+    return data.is(LEAVERS, "no") ? choices.with(ImportOption.NO_LEAVERS) : choices;
+  }
+
+  FieldError leaversError() {
+    return FieldError.input(
+        LEAVERS,
+        data.is(LEAVERS, "yes")
+            ? "Leave out the people who have left, then update the preview"
+            : "Select whether any of these marks a person who has left");
   }
 
   /** Matches the columns afresh if the user has moved the headings but changed no column. */

@@ -42,6 +42,7 @@ public record ImportPage(Wording wording, List<Preview> previews) {
    * A file's preview.
    *
    * @param tables the file's tables, encoded for resubmission
+   * @param guesses the remarks on rows beyond those that are shown
    */
   public record Preview(
       String fileName,
@@ -55,8 +56,15 @@ public record ImportPage(Wording wording, List<Preview> previews) {
       return Plural.groupedCount(rows, "row");
     }
 
-    public List<List<String>> firstRows() {
-      return result.taken().stream().limit(SHOWN_ROWS).map(Taken::cells).toList();
+    public List<? extends Taken<?>> firstRows() {
+      return shownRows(result);
+    }
+
+    public List<String> remarks(Taken<?> row) {
+      return result.guesses().stream()
+          .filter(remark -> remark.isAbout(row))
+          .map(ImportPreview.RowMessage::message)
+          .toList();
     }
 
     /** Lists the sheets and columns that are not imported, and what the reader assumed. */
@@ -121,6 +129,7 @@ public record ImportPage(Wording wording, List<Preview> previews) {
 
   static ImportPage preview(
       Wording wording, String fileName, TableFile file, ImportPreview<?> result) {
+    List<? extends Taken<?>> shown = shownRows(result);
     boolean nameSheets = result.sheets().size() > 1;
 
     return new ImportPage(
@@ -132,6 +141,14 @@ public record ImportPage(Wording wording, List<Preview> previews) {
                 ImportForm.fingerprint(result),
                 result,
                 RowReport.of(result.leftOut(), nameSheets),
-                RowReport.of(result.guesses(), nameSheets))));
+                RowReport.of(
+                    result.guesses().stream()
+                        .filter(remark -> shown.stream().noneMatch(remark::isAbout))
+                        .toList(),
+                    nameSheets))));
+  }
+
+  private static List<? extends Taken<?>> shownRows(ImportPreview<?> result) {
+    return result.taken().stream().limit(SHOWN_ROWS).toList();
   }
 }

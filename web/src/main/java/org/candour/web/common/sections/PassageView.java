@@ -2,6 +2,8 @@ package org.candour.web.common.sections;
 
 import java.util.List;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.application.reviews.reports.ReportSection;
+import org.candour.document.pdf.ListHtml;
 import org.candour.document.pdf.Passage;
 import org.candour.web.common.SafeHtml;
 
@@ -32,5 +34,19 @@ public record PassageView(Passage content) {
     return content instanceof Passage.Picture picture
         ? List.of(new SafeHtml(picture.drawing().toSvg()))
         : List.of();
+  }
+
+  public SafeHtml list() {
+    return new SafeHtml(ListHtml.of((Passage.Items) content));
+  }
+
+  /** Whether it is an author's table, which has no name and may have any shape. */
+  public boolean isGrid() {
+    return content instanceof Passage.Table table && table.name().isEmpty();
+  }
+
+  public boolean isDetails() {
+    return content instanceof Passage.Table table
+        && table.heads().equals(ReportSection.DETAIL_COLUMNS);
   }
 }

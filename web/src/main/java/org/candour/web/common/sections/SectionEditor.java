@@ -23,7 +23,8 @@ public record SectionEditor(
     Open section,
     List<Source> sources,
     Map<String, String> destinations,
-    ChallengeList challenges) {
+    ChallengeList challenges,
+    Optional<RecommendationFields> recommendations) {
 
   private static final String SECTION = "section-";
 
@@ -33,13 +34,25 @@ public record SectionEditor(
       Open section,
       List<Source> sources,
       Map<String, String> destinations) {
-    this(reportUrl, outline, section, sources, destinations, ChallengeList.NONE);
+    this(reportUrl, outline, section, sources, destinations, ChallengeList.NONE, Optional.empty());
+  }
+
+  /** Returns the editor of a section that holds the report's recommendations. */
+  public SectionEditor listing(RecommendationFields list) {
+    return new SectionEditor(
+        reportUrl, outline, section, sources, destinations, challenges, Optional.of(list));
   }
 
   /** Returns the editor with the report's challenges, each shown at its section. */
   public SectionEditor with(ChallengeList raised) {
     return new SectionEditor(
-        reportUrl, marked(outline, raised), section, sources, destinations, raised);
+        reportUrl,
+        marked(outline, raised),
+        section,
+        sources,
+        destinations,
+        raised,
+        recommendations);
   }
 
   /** Marks the sections that have a challenge to answer. */
@@ -160,7 +173,8 @@ public record SectionEditor(
   }
 
   public boolean isQuoted(Source source) {
-    return section.text().contains(source.quotation());
+    return section.text().contains(source.quotation())
+        || recommendations.filter(list -> list.saved().contains(source.quotation())).isPresent();
   }
 
   public boolean hasGaps() {

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.sections.ReportText;
+import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.web.common.FlashMessage;
@@ -39,7 +40,7 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   /** A hash of the text that the form was opened with. */
   private static final String SHOWN = "shown";
 
-  /** Saves a section, or drafts it from the record again if there is no text. */
+  /** Saves a section's Markdown, or drafts it from the record again if there is no text. */
   @FunctionalInterface
   public interface Saver<T> {
     Outcome<T> save(Optional<String> text, long revision, CommandOptions options);
@@ -63,7 +64,11 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
     return editor.sources().stream()
         .filter(source -> data.is("quote", source.id()))
         .findFirst()
-        .map(source -> data.with(TEXT, (data.text(TEXT) + "\n\n" + source.quotation()).strip()))
+        .map(
+            source ->
+                data.with(
+                    TEXT,
+                    (data.text(TEXT).isEmpty() ? "" : typed(data) + "\n\n") + source.quotation()))
         .map(
             quoted ->
                 submit(
@@ -75,7 +80,7 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
             () ->
                 form(report)
                     .reject(
-                        data,
+                        data.with(TEXT, converted(data)),
                         List.of(
                             FieldError.input(
                                 "", "That passage is no longer in the record. Select another"))));
@@ -87,11 +92,16 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
    */
   public Response submit(
       T report, FormData data, Saver<T> saver, BiFunction<T, FormData, Response> next) {
+    Optional<FormData> toConfirm =
+        editors.apply(report).recommendations().flatMap(list -> list.toConfirm(data));
+    if (toConfirm.isPresent()) {
+      return form(report).show(toConfirm.get());
+    }
     boolean redraft = data.is("do", "redraft");
     if (!redraft && !isEdited(data) && !data.is("do", "confirm")) {
       return next.apply(report, withSaved(report, data));
     }
-    Optional<String> text = redraft ? Optional.empty() : Optional.of(data.text(TEXT));
+    Optional<String> text = redraft ? Optional.empty() : Optional.of(typed(data));
     long revision = QuestionControls.numberOrZero(data.text(REVISION));
     return form(report)
         .refusals(
@@ -103,11 +113,15 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
                                 reason,
                                 reason
                                     .field()
-                                    .filter(field -> field.startsWith(ANSWER))
+                                    .filter(
+                                        field ->
+                                            field.startsWith(ANSWER)
+                                                || field.startsWith(RecommendationFields.ITEM)
+                                                || field.equals(RecommendationFields.NEW))
                                     .orElse(TEXT)))
                     .toList())
         .submit(
-            data,
+            data.with(TEXT, converted(data)),
             // The revision makes a repeated save harmless, and the key is for the next command.
             options -> saver.save(text, revision, options.withKey(Optional.empty())),
             saved -> next.apply(saved, withSaved(saved, data)),
@@ -158,7 +172,8 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   private Response conflict(T current, FormData data) {
     String message =
         "This section was saved in another tab or by someone else while you were editing it. Add anything you want to keep from that version to yours, then save again.";
-    FormData typed = withSaved(current, data).with(TEXT, data.text(TEXT));
+    FormData typed =
+        RecommendationFields.keeping(data, withSaved(current, data)).with(TEXT, converted(data));
     for (Map.Entry<String, String> answer : answers(data).entrySet()) {
       // A box that the user left empty takes the colleague's answer.
       if (!answer.getValue().isEmpty()) {
@@ -170,9 +185,15 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   }
 
   private FormData withSaved(T report, FormData data) {
-    SectionEditor.Open section = editors.apply(report).section();
+    SectionEditor editor = editors.apply(report);
+    SectionEditor.Open section = editor.section();
     FormData saved =
-        data.with(TEXT, section.text()).with(REVISION, Long.toString(section.revision()));
+        editor
+            .recommendations()
+            .map(list -> list.withSaved(data))
+            .orElse(data)
+            .with(TEXT, section.text())
+            .with(REVISION, Long.toString(section.revision()));
     for (SectionEditor.Answer answer : section.answers()) {
       saved = saved.with(answer.name(), answer.text());
     }
@@ -189,13 +210,26 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
     return answers;
   }
 
+  /** Keeps every tab, since even the first or last may mark an empty cell. */
+  private static String typed(FormData data) {
+    return TextInput.tabulated(data.verbatim(TEXT));
+  }
+
+  /** A box that is shown again loses its tabs, so a pasted table is converted first. */
+  private static String converted(FormData data) {
+    return ReportText.entered(typed(data), ReportText.Format.MARKDOWN).source();
+  }
+
   private static boolean isEdited(FormData data) {
     return data.fields().containsKey(TEXT) && !data.is(SHOWN, hash(data));
   }
 
   private static String hash(FormData data) {
-    StringBuilder typed = new StringBuilder(ReportText.normalise(data.text(TEXT)));
+    StringBuilder typed = new StringBuilder(ReportText.normalise(typed(data)));
     answers(data).values().forEach(answer -> typed.append('\0').append(answer));
+    RecommendationFields.typed(data)
+        .orElse(List.of())
+        .forEach(item -> typed.append('\0').append(item));
     byte[] text = typed.toString().getBytes(StandardCharsets.UTF_8);
     return HexFormat.of().formatHex(HashChain.commitment(new byte[0], text));
   }

@@ -16,7 +16,6 @@ import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.Remark;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
@@ -184,7 +183,7 @@ public record PackPage(
         part.partly(),
         part.file().map(file -> href(part, file, layout)).orElse(""),
         part.place().unfit().map(UnprintableReason::displayText).orElse(""),
-        Remark.displayText(part.place().remarks()),
+        part.place().remarksAndNotes(),
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
         blocks(part.passages(), part.place().marks(), part.place().first(), number));
@@ -253,7 +252,16 @@ public record PackPage(
                         new Row(
                             pageBreakLabel(marks, from + i, first, number), table.rows().get(i)))
                 .toList();
-        blocks.add(new Block("", "", "", List.of(new Table(table.name(), table.heads(), rows))));
+        blocks.add(
+            new Block(
+                "",
+                "",
+                "",
+                List.of(
+                    new Table(
+                        table.name().isEmpty() ? "Table" : table.name(),
+                        table.hasHeads() ? table.heads() : List.of(),
+                        rows))));
       }
       at += passage.anchorCount();
     }

@@ -3,6 +3,7 @@ package org.candour.web.reporting.periodreports;
 import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Map;
+import org.candour.application.common.sections.Markdown;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.QuotableFigure;
@@ -79,7 +80,7 @@ public record PeriodEditorPage(
             id,
             section.heading(),
             section.template().hint().orElse(""),
-            section.text(),
+            section.content().asMarkdown(),
             section.revision(),
             section.writtenBy().orElse(""),
             section.canWrite(),
@@ -100,7 +101,7 @@ public record PeriodEditorPage(
                     figure.title(),
                     figure.source(),
                     figure.text(),
-                    figure.text(),
+                    Markdown.escape(figure.text()),
                     figure.section().equals(suggested)))
         .toList();
   }

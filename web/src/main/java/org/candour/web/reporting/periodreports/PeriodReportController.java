@@ -234,7 +234,7 @@ public class PeriodReportController extends AbstractController {
         periodReportService.execute(
             user(),
             key,
-            new PeriodReportCommand.WriteSection(id, text.orElse(""), revision),
+            new PeriodReportCommand.WriteSection(id, text.orElse(""), revision, true),
             options);
   }
 

@@ -11,6 +11,7 @@ import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionCommand.AgreeActions.Agreed;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
@@ -31,7 +32,11 @@ final class AddActionsForm {
 
   private static final Control<String> RECOMMENDS = Control.narrative("recommends", "The reason");
   private static final Control<String> HOW = Control.narrative("how", "The reason");
-  private static final List<Slot> SLOTS = IntStream.rangeClosed(1, 6).mapToObj(Slot::new).toList();
+  private static final int USUAL_SLOTS = 6;
+  private static final List<Slot> SLOTS =
+      IntStream.rangeClosed(1, ReportEvent.ReportSectionSaved.MOST_RECOMMENDATIONS)
+          .mapToObj(Slot::new)
+          .toList();
 
   /** The controls of one action. */
   private record Slot(int number) {
@@ -113,6 +118,7 @@ final class AddActionsForm {
   private static FormPage page(CaseView view, List<AgencyRepresentatives> agencies, FormData data) {
     List<AddActionsPage.Entry> entries =
         SLOTS.stream()
+            .filter(slot -> slot.number() <= USUAL_SLOTS || slot.isFilled(data))
             .map(
                 slot ->
                     new AddActionsPage.Entry(

@@ -40,6 +40,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
 import org.candour.web.common.sections.SectionFlow;
 import org.jspecify.annotations.Nullable;
@@ -227,7 +228,8 @@ public class ReportController extends AbstractController {
         (text, revision, options) -> {
           Map<String, String> answers = SectionFlow.answers(data);
           ReportCommand command =
-              new ReportCommand.SaveReportSection(review, id, text, revision, answers);
+              new ReportCommand.SaveReportSection(
+                  review, id, text, revision, answers, true, RecommendationFields.typed(data));
           return reportService.execute(user(), reference, command, options);
         };
     if (SectionFlow.hasAnswer(data)) {

@@ -4,6 +4,7 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportQuestion;
@@ -16,6 +17,7 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
+import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
 
 /**
@@ -24,7 +26,8 @@ import org.candour.web.common.sections.SectionEditor;
  * @param draft the text that the record gives, if it differs from the saved text
  * @param warning what saving does to a sign-off; empty if nothing
  * @param recommendations those in the open section that can become actions
- * @param listsActions whether the open section lists the agreed actions
+ * @param suggested what the text offers as recommendations
+ * @param listedIn the id of the section that holds the recommendations; empty if none does
  */
 public record ReportEditorPage(
     CaseHeader head,
@@ -34,7 +37,8 @@ public record ReportEditorPage(
     String draft,
     String warning,
     List<String> recommendations,
-    boolean listsActions,
+    List<String> suggested,
+    String listedIn,
     SignOffPanel signOff,
     TextCheckPanel check) {
 
@@ -50,8 +54,15 @@ public record ReportEditorPage(
         editor(report, id),
         section.draft().equals(section.text()) ? "" : section.draft(),
         warning(report),
-        section.recommendations().stream().filter(withoutActions::contains).toList(),
-        section.template().shows().contains(ReportTemplate.Listing.ACTIONS),
+        Stream.concat(section.recommendations().stream(), suggested(report, section).stream())
+            .filter(withoutActions::contains)
+            .toList(),
+        suggested(report, section),
+        report.template().sections().stream()
+            .filter(report.template()::listsRecommendations)
+            .map(ReportTemplate.Section::id)
+            .findFirst()
+            .orElse(""),
         SignOffPanel.of(report),
         TextCheckPanel.of(report));
   }
@@ -80,35 +91,53 @@ public record ReportEditorPage(
                     : Urls.of("family", "members", subjects.get(0).id())));
       }
     }
-    return new SectionEditor(
-            url,
-            outline(report),
-            new SectionEditor.Open(
-                id,
-                section.heading(),
-                section.template().hint().orElse(""),
-                section.text(),
-                section.revision(),
-                section
-                    .edit()
-                    .map(act -> act.name() + ", " + LondonTime.format(act.at()))
-                    .orElse(""),
-                report.canEdit(),
-                PassageView.of(section.listed()),
-                section.questions().stream().map(ReportEditorPage::answer).toList()),
-            report.sources().stream()
-                .map(
-                    source ->
-                        new SectionEditor.Source(
-                            source.id(),
-                            source.from(),
-                            source.about(),
-                            source.text(),
-                            source.quotation(),
-                            source.suits(id)))
-                .toList(),
-            destinations)
-        .with(ReportPage.challenges(report));
+    SectionEditor editor =
+        new SectionEditor(
+                url,
+                outline(report),
+                new SectionEditor.Open(
+                    id,
+                    section.heading(),
+                    section.template().hint().orElse(""),
+                    section.content().asMarkdown(),
+                    section.revision(),
+                    section
+                        .edit()
+                        .map(act -> act.name() + ", " + LondonTime.format(act.at()))
+                        .orElse(""),
+                    report.canEdit(),
+                    PassageView.of(section.listed()),
+                    section.questions().stream()
+                        .filter(ReportQuestion::needsBox)
+                        .map(ReportEditorPage::answer)
+                        .toList()),
+                report.sources().stream()
+                    .map(
+                        source ->
+                            new SectionEditor.Source(
+                                source.id(),
+                                source.from(),
+                                source.about(),
+                                source.text(),
+                                source.quotation(),
+                                source.suits(id)))
+                    .toList(),
+                destinations)
+            .with(ReportPage.challenges(report));
+    return report.template().listsRecommendations(section.template())
+        ? editor.listing(
+            new RecommendationFields(section.recommendations(), suggested(report, section)))
+        : editor;
+  }
+
+  /** The section that holds the list gathers the suggestions of all. */
+  private static List<String> suggested(ReportView report, ReportSection open) {
+    List<ReportSection> sections =
+        report.template().listsRecommendations(open.template()) ? report.sections() : List.of(open);
+    return sections.stream()
+        .flatMap(section -> report.suggestedRecommendations(section).stream())
+        .distinct()
+        .toList();
   }
 
   private static String warning(ReportView report) {

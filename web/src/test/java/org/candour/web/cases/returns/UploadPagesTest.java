@@ -26,6 +26,7 @@ import org.candour.document.pdf.DocxWriter;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 import org.candour.document.upload.UploadReader;
+import org.candour.document.visible.VisibleText;
 import org.candour.document.worker.FileContent;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -92,7 +93,9 @@ class UploadPagesTest {
     for (Field field : Stream.concat(form.fields().stream(), form.chronology().stream()).toList()) {
       List<String> row =
           new ArrayList<>(
-              field.kind() == FieldKind.CHRONOLOGY ? List.of() : List.of(writer.apply(field)));
+              field.kind() == FieldKind.CHRONOLOGY
+                  ? List.of()
+                  : List.of(field.parts().isEmpty() ? writer.apply(field) : ""));
       field.parts().forEach(part -> row.add(writer.apply(part.field())));
       passages.replaceAll(
           passage ->
@@ -121,6 +124,7 @@ class UploadPagesTest {
     FormReading reading = check.upload().reading();
 
     assertThat(reading.unplaced()).isEmpty();
+    assertThat(reading.answers()).allMatch(answer -> answer.remarks().isEmpty());
     assertThat(check.upload().warnings()).isEmpty();
     assertThat(check.command(check.initial()).answers())
         .isEqualTo(reading.values())
@@ -221,5 +225,19 @@ class UploadPagesTest {
     assertThat(
             TestPageRenderer.html(check.flow().show(check.initial().with("option", "death-forms"))))
         .contains("name=\"answer-good-enough\" type=\"radio\" value=\"\"");
+  }
+
+  @Test
+  void shows_a_remark_beside_its_answer() throws IOException {
+    CaseView view = CasePageFixture.withStep("kent", "agency-summaries").view();
+    UploadCheckForm check =
+        filledIn(
+            request(
+                view, view.assessment().reviews().get(0).step("agency-summaries").orElseThrow()),
+            field -> field.id().equals("involvement") ? "Given 50 \ue123g." : example(field));
+
+    assertThat(TestPageRenderer.html(check.flow().show(check.initial())))
+        .containsSubsequence(
+            "Given 50 [symbol]g.", VisibleText.SYMBOL, "name=\"answer-involvement\"");
   }
 }

@@ -19,6 +19,8 @@ import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.imports.ImportTarget;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.imports.TableImporter;
 import org.candour.document.table.TableFile;
@@ -55,8 +57,51 @@ class ImportFlowTest {
   private static final Page LAYOUT =
       CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import");
 
+  /** The smallest import that gives access. */
+  private static final class Members
+      implements ImportTarget<String>, ImportTarget.RowParser<String> {
+    @Override
+    public List<ImportColumn> columns() {
+      return List.of(
+          ImportColumn.optional("name", "Name"),
+          ImportColumn.optional("status", "Status")
+              .withValues(new ImportOption("current", "Current")));
+    }
+
+    @Override
+    public RowParser<String> parser(Set<String> options) {
+      return this;
+    }
+
+    @Override
+    public List<String> headings() {
+      return List.of("Name");
+    }
+
+    @Override
+    public List<String> describe(String name) {
+      return List.of(name);
+    }
+
+    @Override
+    public boolean grantsAccess(String name) {
+      return true;
+    }
+
+    @Override
+    public Optional<String> parse(ImportRow row) {
+      row.headed("status").ifPresent(cell -> row.meaning("status", cell, ""));
+      return Optional.of(row.line("name"));
+    }
+
+    @Override
+    public Optional<String> problem(List<String> taken) {
+      return Optional.empty();
+    }
+  }
+
   /** Previews for real, and saves nowhere. */
-  private static final class UnsavedImport implements TableImport {
+  private record UnsavedImport(ImportTarget<?> target) implements TableImport {
     @Override
     public TenantUser user() {
       return new TenantUser(new PartnershipId("here"), new PersonId("manager"));
@@ -64,7 +109,7 @@ class ImportFlowTest {
 
     @Override
     public ImportPreview<?> preview(TableFile file, ImportChoices choices) {
-      return TableImporter.preview(file, TARGET, choices);
+      return TableImporter.preview(file, target, choices);
     }
 
     @Override
@@ -75,9 +120,10 @@ class ImportFlowTest {
 
   private final List<List<String>> saved = new ArrayList<>();
   private String html = "";
+  private ImportTarget<?> target = TARGET;
 
   private void submit(MultivaluedMap<String, String> form, Optional<UploadedFormFile> file) {
-    ImportFlow flow = new ImportFlow(new UnsavedImport(), WORDING, LAYOUT);
+    ImportFlow flow = new ImportFlow(new UnsavedImport(target), WORDING, LAYOUT);
     Response response =
         flow.submit(
             new FormData(form),
@@ -143,6 +189,35 @@ class ImportFlowTest {
   }
 
   @Test
+  void save_a_clean_list_from_its_first_preview() {
+    target = new Members();
+    upload("Name\nAnn\n");
+    assertThat(html).doesNotContain("who has left");
+    press("take");
+    upload("Name,Team\nBo,North\n");
+    press("take", "leavers", "no");
+    assertThat(saved).containsExactly(List.of("Ann"), List.of("Bo"));
+  }
+
+  @Test
+  void give_no_access_until_the_user_rules_out_leavers() {
+    target = new Members();
+    upload("Name,<Gone>\nBo,x\n");
+    assertThat(html).contains("Column B, “&lt;Gone&gt;”, is not imported.", "Save entries");
+    press("take");
+    assertThat(html).contains("Select whether any of these").containsOnlyOnce("id=\"leavers\"");
+    press("take", "leavers", "yes");
+    assertThat(html).contains("Leave out the people who have left");
+    assertThat(saved).isEmpty();
+  }
+
+  @Test
+  void show_each_remark_beside_its_row() {
+    upload("Date,Time,Event\n1/1/26,25:00,Visited\n2/1/26,,Rang\n");
+    assertThat(html).containsSubsequence("Visited", "Check row 2", "not a real time", "Rang");
+  }
+
+  @Test
   void say_why_a_file_cannot_be_read() {
     upload("%PDF-1.7");
     assertThat(html).contains("This file is a PDF").doesNotContain("name=\"read\"");
@@ -165,7 +240,8 @@ class ImportFlowTest {
             List.of(),
             Set.of(),
             List.of(sheet(1, "A & B", true), sheet(2, "Old", false)),
-            List.of(new ImportPreview.ValueMatch("status", "<ok>", 1, "done", 1)),
+            List.of(new ImportPreview.ValueMatch("status", "<ok>", 1, "done", 1, false)),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
@@ -190,5 +266,19 @@ class ImportFlowTest {
   private static ImportPreview.SheetMatch sheet(int number, String name, boolean included) {
     return new ImportPreview.SheetMatch(
         number, name, false, included, 1, 1, List.of(1), false, List.of(), List.of());
+  }
+
+  @Test
+  void save_with_newly_matched_values_unless_something_unseen_results() {
+    target = new Members();
+    upload("Name,Status\nAnn,Active\n");
+    assertThat(html).contains("Save entries");
+    press("take");
+    assertThat(html).contains("every row is left out");
+    press("take", "value-0", "current");
+    upload("Name,Status,Gone\nBo,Active,x\n");
+    press("take", "value-0", "current", "leavers", "no");
+    assertThat(html).contains("Check it, then save", "who has left");
+    assertThat(saved).containsExactly(List.of("Ann"));
   }
 }

@@ -80,7 +80,8 @@ class PackPageTest {
 
   @Test
   void opens_with_the_front_sheet_and_says_how_a_printed_file_differs() {
-    Place simplified = new Place(3, 1, List.of(), Optional.empty(), Set.of(Remark.SIMPLIFIED));
+    Place simplified =
+        new Place(3, 1, List.of(), Optional.empty(), Set.of(Remark.SIMPLIFIED), List.of());
 
     String page = page(3, Optional.empty(), part(simplified, true));
 

@@ -1,0 +1,103 @@
+package org.candour.api.common.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportColumn;
+import org.candour.application.common.imports.ImportOption;
+import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.imports.ImportTarget;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.imports.TableImporter;
+import org.candour.document.table.TableFile;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Strictness;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.Test;
+
+class ImportRequestTest {
+  /** The smallest import that gives access. */
+  private static final class Members
+      implements ImportTarget<String>, ImportTarget.RowParser<String> {
+    @Override
+    public List<ImportColumn> columns() {
+      return List.of(ImportColumn.optional("name", "Name"));
+    }
+
+    @Override
+    public RowParser<String> parser(Set<String> options) {
+      return this;
+    }
+
+    @Override
+    public List<String> headings() {
+      return List.of("Name");
+    }
+
+    @Override
+    public List<String> describe(String name) {
+      return List.of(name);
+    }
+
+    @Override
+    public boolean grantsAccess(String name) {
+      return true;
+    }
+
+    @Override
+    public Optional<String> parse(ImportRow row) {
+      return Optional.of(row.line("name"));
+    }
+
+    @Override
+    public Optional<String> problem(List<String> taken) {
+      return Optional.empty();
+    }
+  }
+
+  /** Previews for real, and saves nowhere. */
+  private record UnsavedImport(ImportTarget<?> target) implements TableImport {
+    @Override
+    public TenantUser user() {
+      return new TenantUser(new PartnershipId("here"), new PersonId("manager"));
+    }
+
+    @Override
+    public ImportPreview<?> preview(TableFile file, ImportChoices choices) {
+      return TableImporter.preview(file, target, choices);
+    }
+
+    @Override
+    public Outcome<ImportResult> confirm(TableFile file, ImportChoices choices) {
+      return new Outcome.Done<>(new ImportResult(preview(file, choices), true, List.of()));
+    }
+  }
+
+  private static Outcome<ImportResult> save(ImportChoices choices, Strictness strictness) {
+    return new ImportRequest(ByteString.utf8("Name,Gone\nBo,x"), choices, true)
+        .under(strictness)
+        .run(new UnsavedImport(new Members()));
+  }
+
+  @Test
+  void asks_the_newest_version_about_leavers_and_tells_a_released_one() {
+    assertThat(save(ImportChoices.NONE, Strictness.FULL))
+        .isInstanceOf(Outcome.Refused.class)
+        .asString()
+        .contains("“Gone”", "no-leavers");
+    assertThat(save(ImportChoices.NONE.with(ImportOption.NO_LEAVERS), Strictness.FULL))
+        .isInstanceOf(Outcome.Done.class);
+    ImportResult released =
+        ((Outcome.Done<ImportResult>) save(ImportChoices.NONE, Strictness.STRICT)).result();
+    assertThat(released.preview().canSave()).isTrue();
+    assertThat(ImportResponse.of(released).notes()).singleElement().asString().contains("“Gone”");
+  }
+}

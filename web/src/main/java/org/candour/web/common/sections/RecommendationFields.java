@@ -1,0 +1,106 @@
+package org.candour.web.common.sections;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SuggestedItems;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
+
+/**
+ * The section editor's list of recommendations: a box for each, and one in which to add more.
+ *
+ * @param suggested what the report's text offers for the list
+ */
+public record RecommendationFields(List<String> saved, List<String> suggested) {
+  /** The box for new ones. A form without it leaves the list alone. */
+  static final String NEW = "recommendations";
+
+  static final String ITEM = ReportEvent.ReportSectionSaved.RECOMMENDATION;
+
+  /** Any further suggestions share one box. */
+  private static final int MOST_BOXES = 50;
+
+  private static final String REMOVE = "remove";
+
+  /** Marks a form whose boxes hold suggestions that have not been saved. */
+  private static final String UNCONFIRMED = "unconfirmed";
+
+  /** Returns the list to save. */
+  public static Optional<List<String>> typed(FormData data) {
+    return data.fields().containsKey(NEW)
+        ? Optional.of(joined(boxes(data), added(data)))
+        : Optional.empty();
+  }
+
+  /** Returns the names of the boxes that a form has, in order. */
+  public List<String> names(FormView form) {
+    return names(form.data()).toList();
+  }
+
+  private static Stream<String> names(FormData data) {
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> ITEM + number)
+        .takeWhile(data.fields()::containsKey);
+  }
+
+  /** Returns the form to show instead of saving, if there is a split for the author to confirm. */
+  Optional<FormData> toConfirm(FormData data) {
+    boolean suggest = data.is("do", "suggest");
+    boolean stillChecking = data.is(UNCONFIRMED, "yes") && !data.text(REMOVE).isEmpty();
+    return typed(data)
+        .filter(items -> suggest || stillChecking || added(data).size() > 1)
+        .map(
+            items ->
+                showing(data, suggest ? joined(items, suggested) : items).with(UNCONFIRMED, "yes"));
+  }
+
+  FormData withSaved(FormData data) {
+    return showing(data, saved);
+  }
+
+  /** Keeps the user's own list in a form that shows a colleague's version too. */
+  static FormData keeping(FormData sent, FormData form) {
+    return typed(sent).map(items -> showing(form, items)).orElse(form);
+  }
+
+  private static FormData showing(FormData data, List<String> items) {
+    FormData form = data.with(NEW, "").with(REMOVE, "").with(UNCONFIRMED, "");
+    form.fields().keySet().removeIf(name -> name.startsWith(ITEM));
+    for (int index = 0; index < items.size(); index++) {
+      form.fields().putSingle(ITEM + (index + 1), items.get(index));
+    }
+    return form;
+  }
+
+  private static List<String> boxes(FormData data) {
+    return names(data)
+        .filter(name -> !data.is(REMOVE, name))
+        .map(name -> words(data, name))
+        .filter(item -> !item.isEmpty())
+        .toList();
+  }
+
+  private static List<String> added(FormData data) {
+    String words = words(data, NEW);
+    List<String> items = SuggestedItems.in(words);
+    return items.size() > MOST_BOXES
+        ? Stream.concat(
+                items.stream().limit(MOST_BOXES),
+                Stream.of(String.join("\n", items.subList(MOST_BOXES, items.size()))))
+            .toList()
+        : items;
+  }
+
+  private static String words(FormData data, String name) {
+    return ReportText.entered(data.verbatim(name), ReportText.Format.PLAIN)
+        .asPlain()
+        .replace("\t", " | ");
+  }
+
+  private static List<String> joined(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}
