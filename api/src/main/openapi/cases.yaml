@@ -2142,6 +2142,9 @@ components:
         - $ref: "#/components/schemas/AnswerRecord"
         - $ref: "#/components/schemas/SetAside"
         - $ref: "#/components/schemas/PassToArea"
+        - $ref: "#/components/schemas/StartDelay"
+        - $ref: "#/components/schemas/ReviewDelay"
+        - $ref: "#/components/schemas/EndDelay"
         - $ref: "#/components/schemas/Correct"
         - $ref: "#/components/schemas/Erase"
       discriminator:
@@ -2189,6 +2192,9 @@ components:
           answer-record: "#/components/schemas/AnswerRecord"
           set-aside: "#/components/schemas/SetAside"
           pass-to-area: "#/components/schemas/PassToArea"
+          start-delay: "#/components/schemas/StartDelay"
+          review-delay: "#/components/schemas/ReviewDelay"
+          end-delay: "#/components/schemas/EndDelay"
           correct: "#/components/schemas/Correct"
           erase: "#/components/schemas/Erase"
     OpenReview:
@@ -2853,6 +2859,48 @@ components:
             place: { type: integer, format: int64, minimum: 1, description: The sequence number of the entry that is based on the meeting. }
             answer: { type: string, enum: [right, confirmed, not-there, voted-otherwise] }
             text: { type: string, maxLength: 20000 }
+    StartDelay:
+      description: Records that a review is held up. It moves no deadline, and is refused while another delay is open. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, cause, since, reviewBy, reason]
+          properties:
+            do: { type: string, enum: [start-delay] }
+            review: { type: string, maxLength: 200 }
+            cause: { type: string, enum: [criminal-proceedings, inquest, court-proceedings, investigation, information, reviewer, other] }
+            since: { $ref: "#/components/schemas/GivenDay", description: "From the referral, or the end of the last delay, to today." }
+            reviewBy: { $ref: "#/components/schemas/GivenDay", description: In the next 12 months. It becomes a task. }
+            reason: { type: string, maxLength: 20000, description: "The board may read it, so it is checked for identifying details." }
+    ReviewDelay:
+      description: Replaces the details of the open delay, including its review date. A different cause is refused, so end the delay and start another. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, cause, since, reviewBy, reason]
+          properties:
+            do: { type: string, enum: [review-delay] }
+            review: { type: string, maxLength: 200 }
+            cause: { type: string, enum: [criminal-proceedings, inquest, court-proceedings, investigation, information, reviewer, other] }
+            since: { $ref: "#/components/schemas/GivenDay", description: "From the referral, or the end of the last delay, to today." }
+            reviewBy: { $ref: "#/components/schemas/GivenDay", description: In the next 12 months. It becomes a task. }
+            reason: { type: string, maxLength: 20000, description: "The board may read it, so it is checked for identifying details." }
+    EndDelay:
+      description: Ends the open delay. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, ended]
+          properties:
+            do: { type: string, enum: [end-delay] }
+            review: { type: string, maxLength: 200 }
+            ended: { $ref: "#/components/schemas/GivenDay", description: From its start to today. }
+    Delay:
+      x-record: org.candour.api.cases.DelayResponse
+      description: A period in which a review was held up. It moves no deadline.
+      properties:
+        reviewBy: { description: Absent if the delay was recorded only by answering a policy's own question. }
+        ended: { description: Absent while the delay is open. }
     PassToArea:
       description: |
         Closes a case that another area has agreed to lead. Its steps close, its actions continue, and it is counted
@@ -3103,6 +3151,8 @@ components:
     Review:
       x-record: org.candour.api.cases.ReviewResponse
       properties:
+        delays: { description: Oldest first. Empty unless the caller reads the review in full. }
+        delayReason: { description: The reason for the open delay. }
         framework: { description: The framework version that the review uses. }
         agency: { description: The referring agency. }
         next:

@@ -709,6 +709,9 @@ components:
             - sitting-called-off
             - case-set-aside
             - case-passed-on
+            - delay-started
+            - delay-reviewed
+            - delay-ended
             - goes-by-version
             - file-attached
             - takes-part

@@ -1254,6 +1254,7 @@ components:
         body: { description: The body that the duty belongs to. Absent if there is none. }
         often: { description: "The frequency, as text." }
         tells: { description: The recipients of the outcome. }
+        due: { description: "The last day of the oldest period that is still owed. A missed period is owed until the duty is done for it or a later one. Absent if nothing is due." }
         mayRecord: { description: Whether the caller may record the duty as done. }
         opens: { description: "The type of matter in which the work is done. Finishing one, or sending its report, meets the duty." }
     DutyWork:
@@ -1362,6 +1363,8 @@ components:
         hash: { description: "The hex hash of that entry, once the minutes are confirmed." }
     MinutesConfirmer:
       x-record: org.candour.api.meetings.minutes.MinutesResponse$ConfirmerResponse
+      properties:
+        awayUntil: { description: "Their last day of absence, if they are away today." }
     MinutesPart:
       x-record: org.candour.api.meetings.minutes.MinutesResponse$MinutesPartResponse
       properties:

@@ -126,6 +126,22 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PartnershipOverview" }
+  /partnerships/{partnership}/overview/late:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listLateWork
+      tags: [matters]
+      summary: List what is late, delayed, postponed or dropped today
+      description: >
+        Covers every year and stage, by kind and then oldest first. It leaves out any case in which the caller has a
+        conflict of interest, or that they are auditing blind. Not found for agency contacts and reviewers.
+      responses:
+        "200":
+          description: The whole list.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/LateList" }
   /partnerships/{partnership}/overview/word:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -134,7 +150,7 @@ paths:
       tags: [matters]
       summary: Download the overview as a board paper in Word
       parameters:
-        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the last 12 months or, for publication, the current year. An earlier year has only figures.", schema: { type: string, maxLength: 7 } }
         - { name: purpose, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
       responses:
         "200":
@@ -151,7 +167,7 @@ paths:
       tags: [matters]
       summary: Download the overview as a board paper in PDF
       parameters:
-        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the last 12 months or, for publication, the current year. An earlier year has only figures.", schema: { type: string, maxLength: 7 } }
         - { name: purpose, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
       responses:
         "200":
@@ -159,6 +175,33 @@ paths:
           content:
             "*/*":
               schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/overview/paper:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: getBoardPaperWithChairText
+      tags: [matters]
+      summary: Download the board paper with a text from the chair
+      description: >
+        For the board's chair and the business unit. The text is not stored, and is refused if the name check matches it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/BoardPaperEntry" }
+            example: { chairText: Two actions are now more than a year late. }
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
         "429": { $ref: "#/components/responses/TooOften" }
   /partnerships/{partnership}/overview/reviews:
     parameters:
@@ -468,6 +511,12 @@ paths:
 
 components:
   schemas:
+    BoardPaperEntry:
+      type: object
+      additionalProperties: false
+      properties:
+        chairText: { type: string, maxLength: 5000 }
+        word: { type: boolean, description: Whether to download it in Word instead of as a PDF. }
     ShownNumber:
       x-record: org.candour.api.reporting.comparison.PartnershipComparisonResponse$Shown
       description: "A number. None is withheld, so `fewerThan` is always absent."
@@ -605,6 +654,18 @@ components:
       properties:
         coverage: { description: "What the totals cover." }
         measures: { description: "Every measure, with the same count for every caller. Those of full reviews are left out while the caller has a blind sample to reveal." }
+    LateList:
+      x-record: org.candour.api.reporting.board.LateListResponse
+      properties:
+        droppedSince: { description: "The board's last meeting. Without one, every dropped action is listed." }
+    LateItem:
+      x-record: org.candour.api.reporting.board.LateListResponse$ItemResponse
+      properties:
+        kind: { description: "`referral`, `review`, `action`, `recurring-task` or `business`. More may be added." }
+        source: { description: "The review's published title, or else its reference." }
+        title: { description: "Left out, with the owner and reason, if the caller cannot open the record." }
+        due: { description: "The date that is now planned. Work that missed an earlier date stays overdue." }
+        status: { description: "`overdue`, `delayed`, `past-target`, `postponed` or `dropped`. More may be added." }
     OverviewMeasure:
       x-record: org.candour.api.reporting.board.BoardOverviewResponse$MeasureResponse
       properties:
@@ -621,6 +682,7 @@ components:
       x-record: org.candour.api.reporting.board.ReviewLogResponse$EntryResponse
       properties:
         onTime: { description: "Whether it met its first time limit." }
+        withdrawn: { description: "When its report was withdrawn, unless it has been published again." }
     PeriodReports:
       x-record: org.candour.api.reporting.periodreports.PeriodReportsResponse
     PeriodReportSummary:

@@ -379,6 +379,7 @@ paths:
         - { name: agency, in: query, description: Filter by responsible agency., schema: { type: string, maxLength: 200 } }
         - { name: type, in: query, description: Filter by review type., schema: { type: string, maxLength: 200 } }
         - { name: which, in: query, description: Filter by status., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
+        - { name: imported, in: query, description: "Also list imported actions that have not become ordinary ones, for the business unit and the scrutineer.", schema: { type: boolean, default: false } }
         - { name: text, in: query, description: Filter by text., schema: { type: string, maxLength: 200 } }
         - $ref: "#/components/parameters/page"
       responses:
@@ -510,6 +511,10 @@ components:
             text: { type: string, maxLength: 20000, description: "What was done and what has changed as a result." }
     Actions:
       x-record: org.candour.api.reviews.actions.ActionsResponse
+      properties:
+        imported: { description: "The imported actions on this page, if there are any. They count in `total`." }
+    ImportedAction:
+      x-record: org.candour.api.reviews.actions.ActionsResponse$ImportedResponse
     Action:
       x-record: org.candour.api.reviews.actions.ActionResponse
       properties:
@@ -517,7 +522,11 @@ components:
         what: { description: "What must be done, in the same format as a case's facts." }
         recommendation: { description: "The recommendation that the action addresses, if the caller can access the case." }
         person: { description: "The responsible person at the agency. If absent, the agency decides." }
-        by: { description: The last day. }
+        agency: { description: "Empty if an imported plan gave no single agency. `agencyName` then has the plan's words." }
+        by: { description: The last day that is now planned. }
+        firstDue: { description: The last day that was first agreed. }
+        overdueAfter: { description: "The first due date that was missed, or else `by`. After it, an action that is `agreed`, `under-way` or `cannot` is overdue." }
+        movedBecause: { description: "Why `by` was last changed, in the same format as a case's facts." }
         state: { description: "`done` and `cannot` await sign-off by the business unit." }
         reports: { description: Whether the caller may report progress. }
         evidence: { description: "The names of the files attached to the action, in the same way as to a step of its review." }

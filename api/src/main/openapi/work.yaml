@@ -40,6 +40,22 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Home" }
+  /partnerships/{partnership}/home/tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getHomeTasks
+      tags: [cases]
+      summary: List the caller's tasks of every kind
+      description: The list that Home shows the start of, earliest due first. A request without a due date sorts as due today.
+      parameters:
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of tasks.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HomeTasks" }
   /partnerships/{partnership}/work:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -201,7 +217,7 @@ components:
     CaseTasks:
       x-record: org.candour.api.work.worklist.CaseTasksResponse
       properties:
-        queued: { description: The caller's tasks without a due date that follow another of theirs. They can be done now. }
+        queued: { description: The caller's tasks that follow another of theirs because they have no due date or are notices of the same decision. They can be done now. }
         waitingForOthers: { description: Only from the reviews that the caller reads in full. }
     Home:
       x-record: org.candour.api.work.worklist.HomeResponse
@@ -215,6 +231,17 @@ components:
         reviews: { description: The most urgent reviews before and after the decision. }
         timeLimits: { description: The first 100 clocks that end in the next five weeks. }
         toDeclare: { description: The cases at the caller's next meeting that need their declarations. }
+    HomeTasks:
+      x-record: org.candour.api.work.worklist.OwnTasksResponse
+      properties:
+        more: { description: "Whether there are more tasks than `total`." }
+        nextDue: { description: The first due date that is still to come. }
+    HomeTask:
+      x-record: org.candour.api.work.worklist.OwnTasksResponse$Row
+      properties:
+        kind: { description: "What it arose from, such as `work`, `referral` or `access-request`. More kinds may be added." }
+        reference: { description: Absent if it belongs to no case. }
+        path: { description: "The page where it is done, below the partnership's own." }
     HomeReview:
       x-record: org.candour.api.work.worklist.HomeResponse$Review
     HomeClock:

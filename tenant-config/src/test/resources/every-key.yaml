@@ -281,7 +281,7 @@ reviews:
       round: { duty: Round, who: manager, rule: WS-A-01, every: month, of: { first of: [aware, referral] }, until: later, from the last time: yes }
       rounds: { duty: Rounds, who: manager, rule: WS-A-01, limits: [{ rule: WS-A-01, every: month, of: referral, until: later, from the last time: no }] }
       hire: { duty: Author hired, who: manager, rule: WS-A-01, appoints: author, answers: { clear: Clear }, asks: { able: { name: Able?, takes: yes or no } } }
-      chase: { duty: Chased, who: manager, rule: WS-A-01, when: [{ figure: open actions, more than: 0, words: Some are open }, { figure: open actions, at least: 1 }, { figure: open actions, less than: 9 }] }
+      chase: { duty: Chased, who: manager, rule: WS-A-01, when: [{ figure: open actions, more than: 0, words: Some are open }, { figure: open delays, at least: 1 }, { figure: open actions, less than: 9 }] }
       longer: { duty: Longer, who: manager, rule: WS-A-01, within: 8 weeks, target: 6 weeks, of: planned last, extension: [{ by: manager, rule: WS-A-01, up to: 1 week }, { by: panel, rule: WS-A-01 }] }
       either:
         duty: Either

@@ -316,7 +316,7 @@
     - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 10:00, mode: in-room }
     - { by: angela-dunn, at: final, do: list-item, reference: $case, review: review-1, step: final-draft }
 
-- what: a Safeguarding Adult Review that is being commissioned, whose panel meets every month
+- what: a Safeguarding Adult Review that is being commissioned, and is delayed for criminal proceedings
   lines:
     - by: angela-dunn
       refer: safeguarding-adult-review
@@ -349,3 +349,4 @@
     - { by: denise-harper, at: panel, do: decide-item, item: $item, option: sar, basis: report, happened: T-12 11:00, answers: { reasons: No agency took the lead when the visits stopped. } }
     - { by: robert-okafor, review: review-1, basis: report, happened: T-8, do: decide, step: sar-decision, option: sar, answers: { reasons: The criteria in section 44 are met. } }
     - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-7 14:00 }
+    - { by: angela-dunn, do: start-delay, review: review-1, cause: criminal-proceedings, since: T-2, reviewBy: T+35, reason: The police asked us not to interview staff before a charging decision. }

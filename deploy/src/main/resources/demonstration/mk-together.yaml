@@ -33,10 +33,18 @@
         identified-through: strategy-meeting
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-2 10:15 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-1 09:30 }
-    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [tvp, icb, mkuh] }
-    - { by: grace-adeyemi, do: take-part, agency: tvp, person: tom-ferris, contact: true }
-    - { by: grace-adeyemi, do: take-part, agency: icb, person: owen-pritchard, contact: true }
-    - { by: grace-adeyemi, do: take-part, agency: mkuh, person: priya-nair, contact: true }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-1 11:00 }
+    - by: grace-adeyemi
+      do: ask-agencies
+      review: review-1
+      step: agency-information
+      agencies: [tvp, icb, mkuh]
+      contacts:
+        - { agency: tvp, person: tom-ferris }
+        - { agency: icb, person: owen-pritchard }
+        - { agency: mkuh, person: priya-nair }
+      basis: report
+      happened: T-1 11:30
 
 - what: a child's rapid review whose panel meets in two days
   lines:
@@ -363,10 +371,12 @@
         identified-through: patient-safety
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-11 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-11 11:00 }
-    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh] }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh, mkcc, tvp] }
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-9 12:00, answers: { panel-reference: NP-0409 } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it. } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it., chronology: [{ day: T-13, event: Isla was admitted to the ward., subject-seen: true, key-event: true, source: Ward notes }, { day: T-11, event: Isla went home with a safety plan., subject-seen: true, source: Ward notes }] } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, basis: report, happened: T-5 16:00, answers: { what-is-known: "The family had early help last year. We did not ask how medicines were stored.", chronology: [{ day: T-210, event: Early help began after Elena asked for support., subject-seen: true, source: Case notes }, { day: T-120, event: Early help ended by agreement., subject-seen: false, source: Case notes }] } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: tvp, answer: return, basis: report, happened: T-5 16:00, answers: { what-is-known: "We had no contact with the family before the hospital rang us.", chronology: [{ day: T-12, event: An officer and a social worker visited the home., subject-seen: false, source: Incident log }] } }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-1 10:00, mode: in-room, basis: report, happened: T-8 09:00 }
     - { by: grace-adeyemi, at: panel, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-8 09:05 }
     - { by: grace-adeyemi, at: panel, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-1 10:00 }

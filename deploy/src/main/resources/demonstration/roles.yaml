@@ -1,4 +1,4 @@
-# The cards on the demo's first page. DemoContentTest checks that each person has the work that their card describes.
+# The cards on the demo's first page. DemoPromises checks that each person has the work that their card describes.
 
 - role: Business manager
   partnership: mk-together

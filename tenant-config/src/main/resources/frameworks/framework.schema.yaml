@@ -80,7 +80,7 @@ x-key-groups:
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
   # The previous release cannot parse a policy that has one, as a key or as a value.
-  unreleased: [warnings, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
+  unreleased: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
@@ -674,7 +674,8 @@ $defs:
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
-          account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
+          account of what happened, how people are being kept safe, parallel proceedings, whether the review is delayed,
+          reasons for the delay, involvement of the agency,
           reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
@@ -789,7 +790,8 @@ $defs:
           postcode of the subject, NHS number of the subject, sex of the subject, ethnicity of the subject,
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
-          account of what happened, how people are being kept safe, parallel proceedings, involvement of the agency,
+          account of what happened, how people are being kept safe, parallel proceedings, whether the review is delayed,
+          reasons for the delay, involvement of the agency,
           reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
@@ -1301,7 +1303,7 @@ $defs:
             x-kind: A figure worked out from the record
             description: 'The figure of the same review that is tested: for steps and their limits. A figure that has no value
               meets no test.'
-            enum: [budget, spent, candidates, open actions]
+            enum: [budget, spent, candidates, open delays, open actions]
             examples: [open actions]
           words:
             title: Short description
@@ -3225,9 +3227,9 @@ $defs:
               examples: ['yes']
             of:
               title: Counted from what?
-              x-names: [referral, request, dates, steps, planned, meetings]
+              x-names: [referral, request, delay, dates, steps, planned, meetings]
               x-first: true
-              description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step, “next
+              description: 'What it is counted from: “referral”, “the request” for a return, “the delay”, a fact that holds a date, a step, “planned” and a step, “next
                 meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the first or last
                 of several.'
               $ref: '#/$defs/event'
@@ -3261,9 +3263,9 @@ $defs:
             examples: ['yes']
           of:
             title: Counted from what?
-            x-names: [referral, request, dates, steps, planned, meetings]
+            x-names: [referral, request, delay, dates, steps, planned, meetings]
             x-first: true
-            description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step, “next
+            description: 'What it is counted from: “referral”, “the request” for a return, “the delay”, a fact that holds a date, a step, “planned” and a step, “next
               meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the first or last
               of several.'
             $ref: '#/$defs/event'
@@ -3309,7 +3311,7 @@ $defs:
       properties:
         first of:
           title: Whichever of these is first
-          x-names: [referral, request, dates, steps, planned, meetings]
+          x-names: [referral, request, delay, dates, steps, planned, meetings]
           x-first: true
           x-kind: The first of them
           description: Whichever happens first.
@@ -3324,7 +3326,7 @@ $defs:
       properties:
         last of:
           title: Whichever of these is last
-          x-names: [referral, request, dates, steps, planned, meetings]
+          x-names: [referral, request, delay, dates, steps, planned, meetings]
           x-first: true
           x-kind: The last of them
           description: Whichever happens last, once all have.
@@ -3394,9 +3396,9 @@ $defs:
                   examples: [month, quarter, 18 months]
                 of:
                   title: Counted from what?
-                  x-names: [referral, request, dates, steps, planned, meetings]
+                  x-names: [referral, request, delay, dates, steps, planned, meetings]
                   x-first: true
-                  description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and a step,
+                  description: 'What it is counted from: “referral”, “the request” for a return, “the delay”, a fact that holds a date, a step, “planned” and a step,
                     “next meeting of” a body with this case on its agenda, “next meeting in the calendar of” a body, or the
                     first or last of several.'
                   $ref: '#/$defs/event'
@@ -3469,9 +3471,9 @@ $defs:
                           examples: [7 and 13 working days]
                         of:
                           title: Counted from what?
-                          x-names: [referral, request, dates, steps, planned, meetings]
+                          x-names: [referral, request, delay, dates, steps, planned, meetings]
                           x-first: true
-                          description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned” and
+                          description: 'What it is counted from: “referral”, “the request” for a return, “the delay”, a fact that holds a date, a step, “planned” and
                             a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar of”
                             a body, or the first or last of several.'
                           $ref: '#/$defs/event'
@@ -3519,9 +3521,9 @@ $defs:
                               examples: [5 working days]
                             of:
                               title: Counted from what?
-                              x-names: [referral, request, dates, steps, planned, meetings]
+                              x-names: [referral, request, delay, dates, steps, planned, meetings]
                               x-first: true
-                              description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned”
+                              description: 'What it is counted from: “referral”, “the request” for a return, “the delay”, a fact that holds a date, a step, “planned”
                                 and a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar
                                 of” a body, or the first or last of several.'
                               $ref: '#/$defs/event'
@@ -3552,9 +3554,9 @@ $defs:
                                 examples: ['yes']
                               of:
                                 title: Counted from what?
-                                x-names: [referral, request, dates, steps, planned, meetings]
+                                x-names: [referral, request, delay, dates, steps, planned, meetings]
                                 x-first: true
-                                description: 'What it is counted from: “referral”, “the request” for a return, a fact that holds a date, a step, “planned”
+                                description: 'What it is counted from: “referral”, “the request” for a return, “the delay”, a fact that holds a date, a step, “planned”
                                   and a step, “next meeting of” a body with this case on its agenda, “next meeting in the calendar
                                   of” a body, or the first or last of several.'
                                 $ref: '#/$defs/event'
@@ -5560,7 +5562,7 @@ $defs:
   period report listing:
     description: A table that is worked out from the partnership’s records.
     enum: [referrals, decisions, timeliness, themes, actions, impact, costs, concluded reviews, open reviews, action taken,
-      recommendations not acted on, overdue actions, intended actions, earlier actions, attendance, training, audits]
+      recommendations not acted on, overdue actions, intended actions, earlier actions, attendance, training, audits, board paper]
 
   period report part:
     title: A part of a report on a period

@@ -68,7 +68,8 @@ const paste = async (box, html, status) => {
   box.readOnly = false
   box.setSelectionRange(selectionStart, selectionEnd)
   if (converted.includes('\n') || MARKER.test(converted)) {
-    insertBlock(box, converted)
+    // Words typed next must not join a table's last row.
+    insertBlock(box, converted.endsWith('|') ? `${converted}\n\n` : converted)
     if (box === text) preview.open = true
   } else if (converted) {
     insert(box, converted)

@@ -18,6 +18,17 @@
 #paragraph('Normal' $block.keepWithNext() $block.id() $passage.text())
 #elseif($kind == 'RunIn')
 <w:p><w:pPr>#flow('Normal' $block.keepWithNext() $block.id())</w:pPr>#run($passage.bold() true)#run($passage.rest() false)</w:p>
+#elseif($kind == 'Verdict')
+<w:p><w:pPr>#flow('Lead' false $block.id())</w:pPr>#run($passage.text() true)#if($passage.detail() != '')<w:r><w:br/></w:r>#run($passage.detail() false)#end</w:p>
+#elseif($kind == 'ClosingNote')
+<w:p><w:pPr>#flow('Note' false $block.id())<w:pBdr><w:top w:val="single" w:sz="6" w:space="7" w:color="CECECE"/></w:pBdr></w:pPr>#run($passage.text().bold() true)#run($passage.text().rest() false)</w:p>
+#elseif($kind == 'Numbered')
+#foreach($item in $lists.add($passage.plain()))
+#set($runIn = $passage.items().get($foreach.index))
+<w:p><w:pPr>#flow('ListParagraph' false '')<w:numPr><w:ilvl w:val="0"/><w:numId w:val="$item.numbering()"/></w:numPr></w:pPr>#run($runIn.bold() true)#run($runIn.rest() false)</w:p>
+#end
+#elseif($kind == 'StatusTable')
+#parse('word/report/status-table.xml')
 #elseif($kind == 'Answer')
 #paragraph($minor true $block.id() $passage.question())
 #if($passage.text() != '')#paragraph('Normal' false '' $passage.text())#end
@@ -60,7 +71,7 @@
 #set($length = $passage.percent($bar) * 57)
 <w:tr><w:trPr><w:cantSplit/></w:trPr><w:tc><w:tcPr><w:tcW w:w="4144" w:type="dxa"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:ind w:right="160"/></w:pPr>#run($bar.label() false)</w:p></w:tc>
 <w:tc><w:tcPr><w:tcW w:w="5722" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:tabs><w:tab w:val="left" w:pos="$length"/></w:tabs></w:pPr>
-#if($length > 0)<w:r><w:rPr><w:sz w:val="26"/>#if($bar.emphasised())#fill('0F385C')#else#fill('8EB8DC')#end</w:rPr><w:tab/></w:r>#end#run('  ' false)#run($bar.text() true)</w:p></w:tc></w:tr>
+#if($length > 0)<w:r><w:rPr><w:sz w:val="26"/>#if($bar.emphasised())#fill('0F385C')#elseif($report.style().isBriefing())#fill('B4260F')#else#fill('8EB8DC')#end</w:rPr><w:tab/></w:r>#end#run('  ' false)#run($bar.text() true)</w:p></w:tc></w:tr>
 #end
 </w:tbl>#gap()
 #elseif($kind == 'Table')

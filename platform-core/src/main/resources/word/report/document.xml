@@ -4,6 +4,8 @@
 <w:body>
 #if($report.style().cover().isPresent())
 #parse('word/report/cover.xml')
+#elseif($report.style().isBriefing())
+#paragraph('Title' true '' $paper.title())
 #else
 <w:tbl>#grid([9866] 320 360)<w:tr><w:tc><w:tcPr><w:tcBorders>#rule('bottom' 48 '8EB8DC')</w:tcBorders>#fill('0F385C')</w:tcPr>
 #owner(11)

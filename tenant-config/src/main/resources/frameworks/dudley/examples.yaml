@@ -876,8 +876,8 @@ examples:
     from: recommended
     given: [{ add: family member }, { facts: { sar-delayed: yes, nominee-tells-family: yes } }]
     rows:
-      - { when: { decide: sar-decision, option: sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-explained: open, delay-notice: waits, delay-update: waits } } }
-      - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-explained: open, delay-notice: waits, delay-update: waits } } }
+      - { when: { decide: sar-decision, option: sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-notice: open, delay-update: open } } }
+      - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-notice: open, delay-update: open } } }
       - { when: { decide: sar-decision, option: other-steps }, then: { steps: { family-told-by-nominee: not asked, family-invited: not asked, family-contributed: not asked, delay-explained: not asked, delay-notice: not asked, delay-update: not asked } } }
       - { when: { decide: sar-decision, option: no-review }, then: { steps: { family-told-by-nominee: not asked, family-invited: not asked, family-contributed: not asked, delay-explained: not asked, delay-notice: not asked, delay-update: not asked } } }
 
@@ -1036,20 +1036,20 @@ examples:
     rules: [DU-B-04, DU-G-10, DU-H-07, DU-D-02]
     from: commissioned
     rows:
-      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-explained: open, delay-notice: waits }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
+      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-notice: open }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
       - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: no } }, then: { steps: { delay-notice: not asked } } }
-      - { when: { at: 2026-09-28, do: panel-meets, without: sar-delayed }, then: { marked: { note: [DU-H-07] }, steps: { delay-notice: waits } } }
+      - { when: { at: 2026-09-28, do: panel-meets, without: sar-delayed }, then: { steps: { delay-notice: not asked } } }
       - { when: { at: 2026-09-28, facts: { in-area: yes } }, then: { due: { DU-D-02: 2026-09-30 } } }
       - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: no, review-progress: On time., immediate-risks: None found., learning-to-share: Check addresses., reviewer-guidance: Meet the GP. } }, then: { marked: { note: none } } }
 
   delay-explained:
-    name: The notice of a delay needs its reasons, and an update is then due every month
+    name: A delay needs a written notice, and an update every month
     rules: [DU-H-07, DU-K-07, DU-S-03]
     from: commissioned
     given: [{ at: 2026-10-05, facts: { sar-delayed: yes } }]
     rows:
       - { when: { do: delay-explained, without: delay-reasons }, then: { refused: [DU-K-07] } }
-      - { when: { do: delay-notice }, then: { refused: [DU-H-07] } }
+      - { when: { do: delay-notice }, then: { steps: { delay-update: open } } }
       - { when: { do: delay-explained }, then: { steps: { delay-notice: open, delay-update: open }, due: { DU-S-03: 2026-11-05 } } }
 
   delay-updates:
@@ -1083,7 +1083,7 @@ examples:
     given: [{ facts: { sar-delayed: yes } }]
     rows:
       - { when: { decide: sar-decision, option: no-review }, then: { steps: { delay-notice: not asked } } }
-      - { when: { decide: sar-decision, option: sar }, then: { steps: { delay-explained: open } } }
+      - { when: { decide: sar-decision, option: sar }, then: { steps: { delay-notice: open } } }
       - { when: { do: delay-notice }, then: { refused: [DU-H-07] } }
 
   imrs-asked:

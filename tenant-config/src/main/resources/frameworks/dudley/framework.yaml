@@ -107,7 +107,7 @@ facts:
   adult-abuse-serious: { name: The abuse or neglect was serious, takes: yes or no, means: something else about the subject, personal: no }
   working-concern: { name: There is concern that agencies could have worked together more effectively, takes: yes or no, means: something else, personal: no }
   care-needs: { name: The adult has care and support needs, takes: yes or no, means: something else about the subject, personal: no }
-  sar-delayed: { name: The review is likely to take longer than six months, takes: yes or no, means: something else, personal: no }
+  sar-delayed: { name: The review is likely to take longer than six months, takes: yes or no, means: whether the review is delayed, personal: no }
   audit-of: { name: Subject of the audit, one of: { child: A child, adult: An adult }, means: something else, personal: no }
   audit-questions: { name: Audit questions, means: something else, repeats: { question: { name: Question, takes: text } } }
   course-name: { name: Name of the course, takes: short text, means: something else, personal: no }
@@ -1283,7 +1283,7 @@ reviews:
         says: The SAR Panel meets every month throughout a review.
         cites: Framework, Timescales
         level: remind
-        guidance: ["Review progress, address immediate risks, identify learning to share, guide the reviewer and review any drafts."]
+        guidance: ["Review progress, address immediate risks, identify learning to share, guide the reviewer and review any drafts.", "If the review is likely to take longer than six months, record a delay under Manage case."]
         limits: [{ every: month, of: sar-decision, until: sab-sign-off }]
         asks:
           sar-delayed:
@@ -1291,6 +1291,7 @@ reviews:
             says: If the review is likely to take longer than six months, the adult or their advocate and others are given the reasons in writing and kept updated on progress.
             cites: Framework, Timescales
             level: remind
+            replaced by: the record
           review-progress: { name: How is the review progressing?, takes: text }
           immediate-risks: { name: "What immediate risks were identified, and how are they being addressed?", takes: text }
           learning-to-share: { name: What learning can be shared now?, takes: text }
@@ -1301,25 +1302,23 @@ reviews:
         done: Reasons for the delay recorded
         event: the reasons for the delay were recorded
         who: business-manager
-        when: { fact: sar-delayed }
         after: [{ sar-decision: [sar, discretionary-sar] }]
-        newly required: yes
+        replaced by: the record
         rule: DU-H-07
         asks:
           delay-reasons:
             name: Why will the review take longer than six months?
-            hint: Use these reasons in the written notice.
             takes: text
+            means: reasons for the delay
             rule: DU-K-07
-        set by case: The framework does not set a deadline.
       delay-notice:
         duty: Written notice of a delay
         task: Send written notice of the delay
         done: Written notice of the delay sent
         who: business-manager
         for each: family member
-        when: { fact: sar-delayed }
-        after: [{ sar-decision: [sar, discretionary-sar] }, delay-explained]
+        when: { figure: open delays, more than: 0, words: The review is delayed }
+        after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-07
         also carries: [DU-S-03, DU-K-07]
         tells: [the adult or their advocate, others who are concerned]
@@ -1329,11 +1328,11 @@ reviews:
         task: Update the adult or their advocate on progress
         done: Update on progress given
         who: business-manager
-        when: { fact: sar-delayed }
-        after: [delay-explained]
+        when: { figure: open delays, more than: 0, words: The review is delayed }
+        after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-S-03
         tells: [the adult or their advocate, others who are concerned]
-        limits: [{ every: month, of: delay-explained, until: sab-sign-off }]
+        limits: [{ every: month, of: the delay, until: sab-sign-off }]
         asks:
           progress-told: { name: What were they told about progress?, takes: text, rule: DU-S-03 }
       imrs-asked:

@@ -888,6 +888,12 @@ examples:
       - { when: { at: 2026-08-03, fulfil: { scrutiny: 2026-03-16 } }, then: { duties: { scrutiny: by 2026-09-16 } } }
       - { when: { at: 2026-09-17, fulfil: { scrutiny: 2026-03-16 } }, then: { duties: { scrutiny: overdue 2026-09-16 } } }
 
+  yearly-report-due:
+    name: The yearly report is due 12 months after the last one
+    rules: [NA-C-30]
+    when: { at: 2026-03-02, fulfil: { yearly-report: 2025-09-30 } }
+    then: { duties: { yearly-report: by 2026-09-30 } }
+
   yearly-report-opened:
     name: The Partnership Team starts the yearly report and sets a date for the draft
     rules: [NA-C-30]

@@ -8,6 +8,7 @@ changes: >-
   Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
   Sending the papers asks whether the serious incident notification is in the pack. No existing deadline, decision or notice has changed.
   A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
+  The yearly report is a recurring task, due 12 months after the last one.
   These additions come from national guidance and suggested practice, not from the partnership's own documents.
 
 documents:
@@ -198,6 +199,15 @@ ladders:
     name: Disagreement within the Rapid Review Group
     rule: KE-J-01
     rungs: [{ who: board-chair }]
+
+duties:
+  yearly-report:
+    duty: Yearly report published
+    who: partnership-manager
+    opens: partners-yearly-report
+    rule: NA-C-30
+    every: 12 months
+    from the last time: yes
 
 # Duties that apply to every case, whichever group considers it.
 case duties:

@@ -517,10 +517,10 @@ examples:
         begin: [Local Case Review Panel, Independent Safeguarding Scrutineer, the chair of the Review Group]
         national-panel-notice: [Child Safeguarding Practice Review Panel]
         outcome-to-review-group: [Review Group]
-        log-copied: [the chair of the Review Group, Child Safeguarding Practice Review Panel]
+        log-copied: [the chair of the Review Group]
         national-panel-outcome: [Child Safeguarding Practice Review Panel]
         communications-and-legal: [MKCC Communications, MKCC Legal]
-        review-to-start: [Child Safeguarding Practice Review Panel, Lead Safeguarding Partners]
+        review-to-start: [Lead Safeguarding Partners]
       due: { MK-H-04: 2026-03-09, MK-G-08: 2026-03-03 }
 
   threshold-not-met:
@@ -636,9 +636,9 @@ examples:
       steps: { national-panel-outcome: open, log-copied: open, communications-and-legal: open, review-to-start: open }
       tells:
         national-panel-outcome: [Child Safeguarding Practice Review Panel]
-        log-copied: [the chair of the Review Group, Child Safeguarding Practice Review Panel]
+        log-copied: [the chair of the Review Group]
         communications-and-legal: [MKCC Communications, MKCC Legal]
-        review-to-start: [Child Safeguarding Practice Review Panel, Lead Safeguarding Partners]
+        review-to-start: [Lead Safeguarding Partners]
 
   decided-again-after-a-challenge:
     name: The panel may decide again after a challenge, and the scrutineer is then asked again
@@ -2118,12 +2118,12 @@ examples:
     then: { steps: { final-report: met } }
 
   papers-for-the-panel:
-    name: The panel's papers are owed once the returns are in, until it has met
+    name: The panel's papers can be sent while a return is outstanding
     rules: [MK-M-05]
     from: child-referred
     given: [{ involve: [tvp] }, { reach: begin }, { do: begin }]
     rows:
-      - { then: { steps: { papers-sent: waits } } }
+      - { then: { steps: { papers-sent: open } } }
       - { when: { do: agency-information, agency: tvp }, then: { steps: { papers-sent: open } } }
 
   death-report-listed:
@@ -3155,7 +3155,7 @@ examples:
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }, { involve: [tvp] }]
     rows:
-      - { then: { steps: { papers-sent: waits } } }
+      - { then: { steps: { papers-sent: open } } }
       - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { child-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
 
   adult-full-chronology-entry:
@@ -3164,7 +3164,7 @@ examples:
     from: adult-referred
     given: [{ involve: [tvp] }]
     rows:
-      - { then: { steps: { papers-sent: waits } } }
+      - { then: { steps: { papers-sent: open } } }
       - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { adult-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
 
   death-full-chronology-entry:
@@ -3173,7 +3173,7 @@ examples:
     from: death-referred
     given: [{ involve: [tvp] }]
     rows:
-      - { then: { steps: { papers-sent: waits } } }
+      - { then: { steps: { papers-sent: open } } }
       - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { death-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
 
   exercise-full-chronology-entry:

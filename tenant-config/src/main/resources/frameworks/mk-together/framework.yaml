@@ -1055,7 +1055,7 @@ reviews:
             level: remind
             within: 10 working days
             of: referral
-      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
+      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, stage: Agency returns, after: [{ threshold-agreement: [strategy-meeting, panel] }], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
       facilitate:
         duty: Rapid review facilitated with the panel
         task: Facilitate the rapid review with the panel
@@ -1227,7 +1227,8 @@ reviews:
         says: The rapid review log goes to the chair of the Review Group and, in a child's case, to the national Panel.
         cites: Handbook, Appendix 4
         level: remind
-        tells: [chair of review-group, national-panel]
+        assumed: The rapid review report is the national Panel's copy.
+        tells: [chair of review-group]
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       national-panel-outcome:
         duty: National Panel notified of the outcome
@@ -1242,6 +1243,7 @@ reviews:
         says: The national Panel is notified of the outcome of a child's rapid review.
         cites: Handbook, Appendix 4
         level: remind
+        also carries: [MK-K-06, MK-K-08]
         tells: national-panel
         limits: [{ rule: MK-H-13, by: day 15, of: referral, closed office days count: yes }]
       communications-and-legal:
@@ -1268,7 +1270,8 @@ reviews:
         says: The national Panel and the Lead Safeguarding Partners are informed of a decision to start a local child safeguarding practice review.
         cites: Thresholds, Appendix 1
         level: remind
-        tells: [national-panel, lsp]
+        assumed: The rapid review report tells the national Panel of the decision.
+        tells: [lsp]
       best-value:
         duty: Quotes considered for best value
         task: Consider the candidates and their quotes
@@ -1777,7 +1780,7 @@ reviews:
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, done with: recommendation }
-      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, says: The MK Together Team distributes papers and draft documents in good time., cites: "Thresholds, MK Together Team", level: remind, set by case: The policy does not set a deadline. }
+      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, stage: Agency returns, needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, says: The MK Together Team distributes papers and draft documents in good time., cites: "Thresholds, MK Together Team", level: remind, set by case: The policy does not set a deadline. }
       threshold-dispute:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
@@ -2269,7 +2272,7 @@ reviews:
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, done with: recommendation }
-      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
+      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, stage: Agency returns, needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
       threshold-dispute:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
@@ -4138,13 +4141,8 @@ reviews:
       for each: quarter
       year begins: April
       document: period-report
-      counts: [child-rapid-review, adult-rapid-review, domestic-homicide-rapid-review, learning-exercise]
       sections:
-        done: { name: What was done, hint: Give the main progress in a few sentences., shows: [action taken, concluded reviews] }
-        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
-        planned: { name: What comes next, shows: intended actions, optional: yes }
-        risks: { name: Risks, optional: yes }
-        wanted: { name: Decisions wanted from the partnership, optional: yes }
+        done: { name: From the chair, hint: Say what the partnership should know or do., shows: board paper, written by: chair of review-group, optional: yes }
 
   assurance-highlight-report:
     name: Assurance Group highlight report
@@ -4181,13 +4179,8 @@ reviews:
       for each: quarter
       year begins: April
       document: period-report
-      counts: [assurance-risk, agency-inspection, section-11-audit]
       sections:
-        done: { name: What was done, hint: Give the main progress in a few sentences., shows: action taken }
-        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
-        planned: { name: What comes next, shows: intended actions, optional: yes }
-        risks: { name: Risks, registers: assurance-risk, optional: yes }
-        wanted: { name: Decisions wanted from the partnership, optional: yes }
+        done: { name: From the chair, hint: Say what the partnership should know or do., shows: board paper, written by: chair of assurance, optional: yes }
 
   delivery-highlight-report:
     name: Delivery Group highlight report
@@ -4224,13 +4217,8 @@ reviews:
       for each: quarter
       year begins: April
       document: period-report
-      counts: [child-rapid-review, adult-rapid-review, domestic-homicide-rapid-review, learning-exercise, delivery-risk, task-and-finish-group]
       sections:
-        done: { name: What was done, hint: Give the main progress in a few sentences., shows: action taken }
-        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
-        planned: { name: What comes next, shows: intended actions, optional: yes }
-        risks: { name: Risks, registers: delivery-risk, optional: yes }
-        wanted: { name: Decisions wanted from the partnership, optional: yes }
+        done: { name: From the chair, hint: Say what the partnership should know or do., shows: board paper, written by: chair of delivery, optional: yes }
 
   child-death-highlight-report:
     name: Child Death Group highlight report
@@ -4267,13 +4255,8 @@ reviews:
       for each: quarter
       year begins: April
       document: period-report
-      counts: [child-death-review, child-death-annual-report]
       sections:
-        done: { name: What was done, hint: Give the main progress in a few sentences., shows: action taken }
-        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
-        planned: { name: What comes next, shows: intended actions, optional: yes }
-        risks: { name: Risks, optional: yes }
-        wanted: { name: Decisions wanted from the partnership, optional: yes }
+        done: { name: From the chair, hint: Say what the partnership should know or do., shows: board paper, written by: chair of child-death, optional: yes }
 
   strategic-priority:
     name: Strategic priority

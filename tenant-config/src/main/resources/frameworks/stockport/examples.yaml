@@ -1118,6 +1118,12 @@ examples:
 
 # Yearly reports, audits, bulletins, courses and logs
 
+  yearly-report-due:
+    name: The yearly report is due 12 months after the last one
+    rules: [NA-C-30]
+    when: { at: 2026-03-02, fulfil: { yearly-report: 2025-09-30 } }
+    then: { duties: { yearly-report: by 2026-09-30 } }
+
   yearly-report-started:
     name: The administrator starts the yearly report, and the draft is due on the date given
     rules: [NA-C-30]

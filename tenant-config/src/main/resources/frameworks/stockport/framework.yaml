@@ -10,6 +10,7 @@ changes: >-
   Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
   No existing deadline, decision or notice has changed.
   A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
+  The yearly report is a recurring task, due 12 months after the last one.
   These additions come from national guidance and suggested practice, not from the partnership's own documents.
 
 documents:
@@ -39,6 +40,7 @@ tags:
   health-partner: health
   police: the police
   business-unit: the business unit
+  independent-chair: the independent chair
   outside-partnership: organisations outside the partnership
 
 agencies:
@@ -58,7 +60,7 @@ posts:
   board-administrator: { name: SSCB administrator, agency: safeguarding-children-unit, is: business-unit }
   performance-manager: { name: SSCB Performance and Development Manager, agency: safeguarding-children-unit }
   service-director: { name: "Service Director, Children's Safeguarding and Prevention", agency: childrens-social-care }
-  board-chair: { name: Independent Chair of the Safeguarding Children Board }
+  board-chair: { name: Independent Chair of the Safeguarding Children Board, is: independent-chair }
   lead-reviewer:
     name: Lead Reviewer
     per review: yes
@@ -226,6 +228,15 @@ bodies:
     chair: not set
     quorum: not set
     decides by: not set
+
+duties:
+  yearly-report:
+    duty: Yearly report published
+    who: board-administrator
+    opens: partners-yearly-report
+    rule: NA-C-30
+    every: 12 months
+    from the last time: yes
 
 case duties:
   family-promises:

@@ -67,6 +67,7 @@ import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.history.HistoryService;
+import org.candour.application.reporting.late.LateListService;
 import org.candour.application.reporting.periodreports.FigureFreezer;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reviews.actions.ActionService;
@@ -154,6 +155,12 @@ public class Casework {
   @Produces
   public BoardOverviewService boardOverview() {
     return new BoardOverviewService(queries);
+  }
+
+  /** Returns the service for the list of late work. */
+  @Produces
+  public LateListService late() {
+    return new LateListService(queries);
   }
 
   /** Returns the service for risks, task groups and other work that is not a case. */

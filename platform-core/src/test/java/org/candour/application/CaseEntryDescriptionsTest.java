@@ -35,6 +35,8 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
@@ -221,6 +223,9 @@ class CaseEntryDescriptionsTest {
       123 Person in a further referral | As given in referral R-1.
       124 Case details in a further referral | As given in referral R-1.
       125 Passed to another area | Agreed on 1 April 2026.
+      126 Delay recorded | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
+      127 Delay reviewed | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
+      128 Delay ended | Ended on 1 April 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -401,7 +406,10 @@ class CaseEntryDescriptionsTest {
             "r1", "R-1", 1, "appraisal", "police", new OnDate(LocalDate.of(2026, 3, 2)), Map.of()),
         new FurtherReferralEvent.PersonReferred("r1", "R-1", 1, Optional.empty(), Map.of()),
         new FurtherReferralEvent.FactsReferred("r1", "R-1", 0, Optional.of("subject"), Map.of()),
-        new ReviewEvent.CasePassedOn(DAY, Map.of()));
+        new ReviewEvent.CasePassedOn(DAY, Map.of()),
+        new DelayEvent.DelayStarted("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
+        new DelayEvent.DelayReviewed("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
+        new DelayEvent.DelayEnded("r1", DAY));
   }
 
   private static Sitting sitting() {

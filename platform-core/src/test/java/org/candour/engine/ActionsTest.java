@@ -183,6 +183,55 @@ class ActionsTest {
     assertEquals("Run two courses.", action.description().displayText());
   }
 
+  private static ActionChanged moves(String agency, String due) {
+    return new ActionChanged(
+        "action-1",
+        agency,
+        Optional.empty(),
+        day(due),
+        Map.of(ActionChanged.REASON, new Value.Text("No trainer.")));
+  }
+
+  @Test
+  void stays_overdue_if_its_date_moves_too_late() {
+    ActionChanged later = moves("icb", "Tue 30 Jun 2026");
+    ActionStatus inTime =
+        action(agreed.on("Tue 31 Mar 2026 9:00").by(PeopleFixtures.MANAGER).does(later));
+    ActionStatus late =
+        action(agreed.on("Wed 1 Apr 2026 9:00").by(PeopleFixtures.MANAGER).does(later));
+    assertFalse(inTime.isOverdue(day("Thu 2 Apr 2026")));
+    assertTrue(late.isOverdue(day("Thu 2 Apr 2026")));
+    assertEquals(day("Tue 31 Mar 2026"), inTime.dates().first());
+    assertEquals("No trainer.", late.movedBecause().orElseThrow().displayText());
+  }
+
+  @Test
+  void that_is_overdue_can_change_hands_but_not_be_withdrawn() {
+    CaseScenario overdue = agreed.on("Thu 2 Apr 2026 9:00");
+    assertEquals(
+        "police",
+        action(overdue.by(PeopleFixtures.MANAGER).does(moves("police", "Tue 31 Mar 2026")))
+            .agency());
+    JournalEvent withdrawal = CaseScenario.withdraws(agreed.last().sequence());
+    agreed.by(PeopleFixtures.MANAGER).does(withdrawal);
+    assertEquals(
+        List.of(
+            "You cannot withdraw an action that is overdue or was closed without being completed."),
+        CaseScenario.messages(overdue.by(PeopleFixtures.MANAGER).isRefused(withdrawal)));
+  }
+
+  @Test
+  void keeps_the_report_that_was_signed_off() {
+    CaseScenario refused = agreed.by(PeopleFixtures.NURSE).does(reports(Progress.CANNOT, "No."));
+    CaseScenario closed = refused.by(PeopleFixtures.MANAGER).does(answers(true, ""));
+    assertEquals(
+        List.of("You cannot withdraw an update that has been signed off."),
+        CaseScenario.messages(
+            closed
+                .by(PeopleFixtures.MANAGER)
+                .isRefused(CaseScenario.withdraws(refused.last().sequence()))));
+  }
+
   @Test
   void is_refused_with_every_reason_at_once() {
     JournalEvent wrong =

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.body.frequency.FixedInterval;
+import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryFlag;
@@ -308,5 +310,41 @@ public class RecurringDutyCompletionTest {
             Engine.duties(FRAMEWORK, DutyHistory.none(), day("Mon 2 Feb 2026"), TestDates.CALENDAR))
         .isNotEmpty()
         .allMatch(r -> r.expected().state() == ExpectedOccurrence.State.OPEN);
+  }
+
+  @Test
+  void is_due_from_its_oldest_missed_period_until_it_is_next_done_despite_a_new_version() {
+    RecurringDuty monthly =
+        new RecurringDuty(
+            "monthly",
+            "Monthly",
+            rule("NS-Q-02", "Every month."),
+            PathwayFixtures.MANAGER,
+            List.of(),
+            List.of(new FixedInterval(new Recurrence(new Months(1, false), false))),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    FrameworkHistory versions =
+        new FrameworkHistory(
+            List.of(
+                Northshire.withRecurringDuties(Northshire.FIRST, monthly),
+                Northshire.withRecurringDuties(Northshire.SECOND, monthly)));
+
+    assertEquals("2026-02-01", due(versions));
+    assertEquals("2026-05-01", due(versions, Occurrences.Time.on(day("Mon 9 Mar 2026"))));
+    assertEquals("none", due(versions, Occurrences.Time.on(day("Mon 8 Jun 2026"))));
+  }
+
+  private static String due(FrameworkHistory versions, Occurrences.Time... done) {
+    return RecurringObligation.oldestOutstanding(
+            Engine.duties(
+                versions,
+                DutyHistory.none().withDone("monthly", List.of(done)),
+                day("Tue 9 Jun 2026"),
+                TestDates.CALENDAR),
+            "monthly")
+        .map(owed -> owed.expected().by().toString())
+        .orElse("none");
   }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -54,7 +55,10 @@ public final class HistoryRows {
             partnership,
             List.of(
                 new PastReview(
-                    ID, "R1", "rapid", "", "", dates, List.of(), "", "", DAY, List.of(item))));
+                    ID, "R1", "rapid", "", "", dates, List.of(), "", "", DAY, List.of(item)),
+                new PastReview(
+                        "plan-1", "R3", "rapid", "", "", dates, List.of(), "", "", DAY, List.of())
+                    .continuedBy(new LiveCase(caseId, "R3"))));
     settle(tx, partnership, caseId);
   }
 
@@ -64,7 +68,7 @@ public final class HistoryRows {
         .put(
             partnership,
             tx.cases().byId(partnership, caseId).orElseThrow(),
-            new CaseSummary(List.of(onTime(caseId)), Map.of(), false, Optional.empty()));
+            new CaseSummary(List.of(onTime(caseId)), Map.of(), false, Optional.empty(), List.of()));
   }
 
   private static ReviewSummary onTime(String caseId) {

@@ -33,6 +33,7 @@ class HomeListRepositoryTest {
             HomeList.ACCESS_REQUESTS,
             HomeList.PUBLIC_REFERRALS,
             HomeList.DISCLOSURE_TASKS,
+            HomeList.MEETING_RECORDS,
             HomeList.OPEN_ACTIONS,
             HomeList.IMPORTED_HISTORY,
             HomeList.SETUP_TASKS,

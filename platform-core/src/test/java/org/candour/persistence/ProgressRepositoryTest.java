@@ -24,6 +24,9 @@ import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.domain.journal.DelayKind;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
@@ -64,7 +67,9 @@ class ProgressRepositoryTest {
         Optional.of(new ReviewTimeliness(DAY, true)),
         "Phase",
         Optional.of(DAY),
-        true);
+        true,
+        Optional.of(
+            new Delay(DelayKind.INQUEST, DAY, Optional.of(DAY.plusDays(9)), Optional.empty())));
   }
 
   private static Task task(String step, String owes, Kind kind, Optional<Instant> due) {
@@ -111,6 +116,7 @@ class ProgressRepositoryTest {
     questions.put("ProgressRepository.outdated", List.of("", 5));
     questions.put("ProgressRepository.ofCases", List.of(OWNER, List.of(id)));
     questions.put("ProgressRepository.mostUrgent", List.of(OWNER, Phase.INITIAL, 5));
+    questions.put("ProgressRepository.worstFirst", List.of(OWNER, Set.of(), 5));
     questions.put("ProgressRepository.casesIn", List.of(List.of(Phase.INITIAL), 5));
     questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
     questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
@@ -120,6 +126,9 @@ class ProgressRepositoryTest {
     questions.put("TaskRepository.undated", List.of(OWNER, true, NOW, 5));
     questions.put("TaskRepository.dated", List.of(OWNER, DueFilter.all(), NOW, 1));
     questions.put("TaskRepository.countDated", List.of(OWNER, DueFilter.all(), NOW, 5L));
+    questions.put(
+        "TaskRepository.overdueOfOthers",
+        List.of(OWNER.owing(Set.of("post:other")), NOW.plusSeconds(60), 5));
     questions.put("TaskRepository.ofKinds", List.of(OWNER, List.of(Kind.APPROVE), NOW, 5));
     questions.put("TaskRepository.atStep", List.of(OWNER, REVIEW.type(), TASKS.get(0).step(), 5));
     questions.put("TaskRepository.countOverdueReturns", List.of(OWNER, NOW, 5L));
@@ -216,6 +225,23 @@ class ProgressRepositoryTest {
         .extracting(item -> item.inCase().id())
         .containsExactly(ids.get(1), ids.get(2));
     assertThat(counted).isEqualTo(2);
+
+    db.run(
+        tx ->
+            ((JpaTx) tx)
+                .sql()
+                .update(
+                    "update review_progress set delay_kind = null where partnership = ? and subject = ?",
+                    db.here().value(),
+                    ids.get(1)));
+    List<SummaryRepository.ReviewKey> worst =
+        ask(
+            db,
+            progress -> progress.worstFirst(db.here(), OWNER, Set.of(ids.get(0) + "/review-1"), 3));
+    assertThat(worst)
+        .as("overdue, delayed, then neither")
+        .extracting(SummaryRepository.ReviewKey::caseId)
+        .containsExactly(ids.get(0), ids.get(2), ids.get(1));
   }
 
   @Test

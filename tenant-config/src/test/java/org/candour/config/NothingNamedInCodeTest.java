@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
+import org.candour.engine.summary.ReviewConcepts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,9 @@ class NothingNamedInCodeTest {
       String text = " " + normalise(file.getFileName() + "\n" + source) + " ";
       Set<String> words = new HashSet<>(List.of(text.split(" ", -1)));
       names.stream()
+          // The shared vocabulary has this national term, which is spelt out in one place.
+          .filter(
+              name -> !(file.endsWith("ReviewConcepts.java") && name.equals(ReviewConcepts.RAPID)))
           .filter(name -> words.containsAll(List.of(name.split(" ", -1))))
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));

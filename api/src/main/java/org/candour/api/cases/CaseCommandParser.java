@@ -16,6 +16,7 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
@@ -28,6 +29,7 @@ import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
@@ -93,6 +95,9 @@ public final class CaseCommandParser {
               Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
               Map.entry("agree", CaseCommandParser::agree),
               Map.entry("answer-record", CaseCommandParser::answerRecord),
+              Map.entry("start-delay", CaseCommandParser::startDelay),
+              Map.entry("review-delay", CaseCommandParser::reviewDelay),
+              Map.entry("end-delay", CaseCommandParser::endDelay),
               Map.entry("pass-to-area", CaseCommandParser::passOn),
               Map.entry("set-aside", CaseCommandParser::setAside),
               Map.entry("correct", CaseCommandParser::correct),
@@ -315,6 +320,28 @@ public final class CaseCommandParser {
         json.sequenceNumber("place"),
         json.oneOf("answer", RECORD_ANSWERS, RecordAnswered.Answer.RIGHT),
         json.optionalNarrative("text"));
+  }
+
+  private static CaseCommand startDelay(JsonRequest json, Framework framework) {
+    return new DelayCommand.StartDelay(
+        json.text("review"),
+        json.oneOf("cause", WireCodes.all(DelayKind.class), DelayKind.OTHER),
+        json.day("since"),
+        json.day("reviewBy"),
+        json.narrative("reason"));
+  }
+
+  private static CaseCommand reviewDelay(JsonRequest json, Framework framework) {
+    return new DelayCommand.ReviewDelay(
+        json.text("review"),
+        json.oneOf("cause", WireCodes.all(DelayKind.class), DelayKind.OTHER),
+        json.day("since"),
+        json.day("reviewBy"),
+        json.narrative("reason"));
+  }
+
+  private static CaseCommand endDelay(JsonRequest json, Framework framework) {
+    return new DelayCommand.EndDelay(json.text("review"), json.day("ended"));
   }
 
   private static CaseCommand passOn(JsonRequest json, Framework framework) {

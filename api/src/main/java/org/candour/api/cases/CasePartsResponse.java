@@ -65,6 +65,8 @@ public record CasePartsResponse(
       Optional<List<OfferResponse>> next,
       Optional<ReviewResponse.ClosedResponse> closed,
       List<ReasonResponse> prohibits,
+      List<DelayResponse> delays,
+      Optional<String> delayReason,
       Optional<ProgressResponse> progress) {}
 
   /** The case-level duties with only the requested lists. */
@@ -124,6 +126,8 @@ public record CasePartsResponse(
           ifSelected(whole.next(), Part.NEXT),
           whole.closed(),
           whole.prohibits(),
+          whole.delays(),
+          whole.delayReason(),
           whole.progress());
     }
 

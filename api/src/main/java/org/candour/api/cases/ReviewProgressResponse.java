@@ -18,7 +18,8 @@ public record ReviewProgressResponse(
     Optional<String> outcomeLabel,
     int returnsRequested,
     int returnsReceived,
-    Optional<String> phase) {
+    Optional<String> phase,
+    Optional<DelayResponse> delay) {
 
   public static ReviewProgressResponse of(ReviewProgressRow row, String typeName) {
     return new ReviewProgressResponse(
@@ -31,7 +32,8 @@ public record ReviewProgressResponse(
         present(row.outcomeName()),
         row.returnsRequested(),
         row.returnsReceived(),
-        present(row.phaseName()));
+        present(row.phaseName()),
+        row.delay().map(DelayResponse::of));
   }
 
   public static Optional<String> present(String text) {

@@ -42,6 +42,8 @@ public record ReviewResponse(
     List<ReasonResponse> prohibits,
     List<String> warnings,
     Optional<NationalDeadlineResponse> nationalDeadline,
+    List<DelayResponse> delays,
+    Optional<String> delayReason,
     Optional<ProgressResponse> progress) {
 
   /** The national date beside the local one. */
@@ -80,6 +82,7 @@ public record ReviewResponse(
   }
 
   public static ReviewResponse of(ReviewStatus review, CaseView view) {
+    boolean reads = view.reads(review.review()) && view.toDeclare().isEmpty();
     return new ReviewResponse(
         review.review(),
         new TypeResponse(
@@ -94,7 +97,9 @@ public record ReviewResponse(
         ReasonResponse.all(review.prohibited()),
         view.referralWarnings(review),
         view.nationalDeadline(review).map(NationalDeadlineResponse::of),
-        view.reads(review.review()) && view.toDeclare().isEmpty()
+        reads ? review.delays().stream().map(DelayResponse::of).toList() : List.of(),
+        review.delay().filter(open -> reads).flatMap(open -> view.delayReason(review)),
+        reads
             ? Optional.of(
                 ProgressResponse.of(
                     ReviewProgress.of(review, view.assessment().about()),

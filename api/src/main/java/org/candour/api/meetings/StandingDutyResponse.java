@@ -34,7 +34,8 @@ public record StandingDutyResponse(
     List<DoneResponse> done,
     boolean mayRecord,
     Optional<String> opens,
-    List<WorkResponse> work) {
+    List<WorkResponse> work,
+    Optional<LocalDate> due) {
 
   /** A matter that met the duty. {@code covers} is the last day of a report's period. */
   public record WorkResponse(String reference, LocalDate on, Optional<LocalDate> covers) {}
@@ -92,6 +93,7 @@ public record StandingDutyResponse(
                 work ->
                     new WorkResponse(
                         work.reference(), work.day(), work.period().map(ReportPeriod::last)))
-            .toList());
+            .toList(),
+        view.due(duty.id()));
   }
 }

@@ -6,12 +6,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
@@ -73,8 +75,9 @@ public class DemoDocumentGenerator implements DemoDocuments {
   }
 
   @Override
-  public void pack(TenantUser user, PackTarget target) {
-    DemoScriptRunner.requireSuccess(packs.make(user, target));
+  public void pack(TenantUser user, PackTarget.OfMeeting target) {
+    DemoScriptRunner.requireSuccess(
+        packs.send(user, target, new PackCommand.SendPack(Map.of()), CommandOptions.now()));
   }
 
   static byte[] generate(String name, List<List<String>> rows) throws IOException {

@@ -17,8 +17,8 @@ public interface DemoDocuments {
    */
   void attach(TenantUser user, AttachmentTarget target, String name, List<List<String>> rows);
 
-  /** Requests a pack, which is built in the background. */
-  void pack(TenantUser user, PackTarget target);
+  /** Sends a meeting's pack, whose pages are built in the background. */
+  void pack(TenantUser user, PackTarget.OfMeeting target);
 
   /** Returns what publishes demo reviews, or empty if they are left unpublished. */
   default Optional<DemoReleases> releases() {

@@ -23,13 +23,17 @@ class DeclaredMeaningTest {
   private static final String FACT = "enw: { name: Enw, takes: short text";
 
   private static int toDeclare(PolicyEditingFixture office) {
-    return office
-        .casework()
-        .home()
-        .viewWithAttention(office.user(ANN))
-        .orElseThrow()
-        .attention()
-        .ambiguousQuestions();
+    return (int)
+        office
+            .casework()
+            .home()
+            .today(office.user(ANN), false)
+            .orElseThrow()
+            .tasks()
+            .rows()
+            .stream()
+            .filter(task -> task.name().startsWith("Confirm the meaning of"))
+            .count();
   }
 
   private static String listedSubject(PolicyEditingFixture office) {

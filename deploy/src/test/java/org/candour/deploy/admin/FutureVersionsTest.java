@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.policy.ChangedSentence;
@@ -27,6 +29,7 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.InheritedChanges;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.domain.tenancy.PersonId;
@@ -79,7 +82,7 @@ class FutureVersionsTest {
     assertEquals(
         List.of(hospitals.version()), before.stream().map(InheritedChanges::version).toList());
     assertEquals(Optional.empty(), office.versions().inheritedChanges(office.user(BEN), hospitals));
-    assertEquals(List.of(), office.versions().toLookAt(office.user(BEN)));
+    assertEquals(List.of(), toLookAt(office.versions().queries(), office.user(BEN)));
 
     office.withdrawn(schools);
     InheritedChanges kept =
@@ -90,9 +93,14 @@ class FutureVersionsTest {
     assertEquals(before, List.of(kept));
     assertEquals(1, kept.changes().size(), kept::toString);
     assertTrue(kept.changes().get(0).is().contains("All schools"), kept::toString);
-    assertEquals(List.of(kept), office.versions().toLookAt(office.user(BEN)), "who approved it");
-    assertEquals(List.of(), office.versions().toLookAt(office.user(CAT)), "who had no part in it");
-    assertEquals(List.of(), office.later(90).versions().toLookAt(office.user(BEN)), "in force");
+    assertEquals(
+        List.of(kept), toLookAt(office.versions().queries(), office.user(BEN)), "who approved it");
+    assertEquals(
+        List.of(),
+        toLookAt(office.versions().queries(), office.user(CAT)),
+        "who had no part in it");
+    assertEquals(
+        List.of(), toLookAt(office.later(90).versions().queries(), office.user(BEN)), "in force");
   }
 
   @Test
@@ -269,5 +277,11 @@ class FutureVersionsTest {
 
   private static PolicyVersionCommand.ApproveVersion approval(VersionView version) {
     return new PolicyVersionCommand.ApproveVersion(version.version(), version.sha256());
+  }
+
+  private static List<?> toLookAt(QueryRunner queries, TenantUser user) {
+    return queries
+        .read(user, request -> VersionService.toLookAt(request, queries.cache()))
+        .orElseThrow();
   }
 }

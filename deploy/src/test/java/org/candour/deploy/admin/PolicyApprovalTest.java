@@ -201,6 +201,7 @@ class PolicyApprovalTest {
   }
 
   @Test
+  @Tag("long")
   void and_is_told_if_every_possible_approver_is_an_author() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "lonelyshire");
     DraftView draft = office.renamed();

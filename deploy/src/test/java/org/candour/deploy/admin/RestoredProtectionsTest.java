@@ -53,6 +53,7 @@ import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.records.audittrail.RestoreRecovery;
 import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.work.home.RestoreTaskService;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.domain.body.appointment.WorksFor;
@@ -202,7 +203,7 @@ class RestoredProtectionsTest {
     }
 
     List<LostPeriod> tasks(TenantUser user) {
-      return services.home().viewWithAttention(user).orElseThrow().attention().lostPeriods();
+      return services.home().queries().read(user, RestoreTaskService::open).orElseThrow();
     }
 
     Path log() {

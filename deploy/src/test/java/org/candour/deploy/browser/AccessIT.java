@@ -208,7 +208,7 @@ class AccessIT extends BrowserTest {
     }
     v.signInAs("Grace Adeyemi");
     v.open("/work");
-    page.locator("a:has-text('has asked for access to case " + reference(aCase) + "')").click();
+    page.locator("#tasks a[href$='/" + reference(aCase) + "/access']").click();
     v.assertShows("We are looking into his neighbour.");
     v.press("Give access");
     v.assertShows("Enter the date on which their access should end");

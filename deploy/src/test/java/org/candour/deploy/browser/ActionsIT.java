@@ -62,9 +62,5 @@ class ActionsIT extends BrowserTest {
     v.open("/actions?which=closed&text=lead+on+the+ward+board");
     assertEquals(1, page.locator("tbody tr").count());
     assertAccessible(page);
-    page.locator("a:has-text('View the board report')").click();
-    v.assertShows("Every ward does since May.");
-    assertAccessible(page);
-    screenshot(page, "actions-for-a-board");
   }
 }

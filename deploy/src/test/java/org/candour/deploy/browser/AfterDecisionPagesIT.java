@@ -90,7 +90,7 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
   @Test
   void agenda_item() {
     signedIn("mk-together", "Grace Adeyemi");
-    check("/p/mk-together/bodies/csp");
+    check("/p/mk-together/groups/csp");
     String item = link("Funding for night-time wardens");
     String meeting = item.substring(0, item.indexOf("/business/"));
     checkAll(meeting, meeting + "/add-item", meeting + "/public", item, item + "/papers");

@@ -31,6 +31,7 @@ class AssurancePagesIT extends AbstractPageSweep {
   void scrutineers_home_and_worksheet() {
     BrowserUser user = signedIn("mk-together", "Imran Qureshi");
     check("/scrutiny/home");
+    check("/scrutiny/late");
     user.open("/scrutiny/audits");
     check(page.locator("main tbody th a").first().getAttribute("href"));
     check(page.locator("main a[href*='/worksheets/']").first().getAttribute("href"));

@@ -145,9 +145,6 @@ public record BrowserUser(Page page, String partnership) {
     page.navigate(aCase + "/reviews/review-1/steps/" + step + "/do");
     if (!option.isEmpty()) {
       answer("option", option);
-      if (page.locator("input[name='seen']").count() == 0) {
-        press("Continue");
-      }
     }
     answersTheRest();
     happened(when);

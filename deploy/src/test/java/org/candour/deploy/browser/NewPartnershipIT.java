@@ -120,7 +120,7 @@ class NewPartnershipIT extends BrowserTest {
     assertEquals(open - 1, questions.count());
     int assumptions = jos.locator("button:has-text('Confirm assumption')").count();
     jos.navigate(jos.url().replaceAll("/policy/.*", "/work"));
-    jo.assertShows("Finish setting up your policy: " + assumptions + " assumptions to confirm");
+    jo.assertShows(assumptions + " assumptions to confirm");
   }
 
   @Test

@@ -47,7 +47,6 @@ class PagesIT extends BrowserTest {
                 "/cases",
                 "/meetings",
                 "/meetings/call",
-                "/duties",
                 "/ask-access",
                 "/refer",
                 "/settings",
@@ -79,9 +78,11 @@ class PagesIT extends BrowserTest {
     all.add(page.locator("tbody th a").last().getAttribute("href"));
     page.navigate(base + "/meetings");
     page.locator(".app-rows a").all().forEach(a -> all.add(a.getAttribute("href")));
-    page.locator("a[href*='/bodies/']").all().forEach(a -> all.add(a.getAttribute("href")));
-    page.navigate(base + "/duties");
-    page.locator("a[href*='/duties/']").all().forEach(a -> all.add(a.getAttribute("href")));
+    page.locator("a[href*='/groups/']").all().forEach(a -> all.add(a.getAttribute("href")));
+    for (String group : all.stream().filter(url -> url.contains("/groups/")).toList()) {
+      page.navigate(group);
+      page.locator("a[href*='/duties/']").all().forEach(a -> all.add(a.getAttribute("href")));
+    }
     page.navigate(base + "/refer");
     page.locator(".app-rows a").all().forEach(a -> all.add(a.getAttribute("href")));
     // Links to the policy's rules differ only in their fragment, and are one page.
@@ -214,11 +215,13 @@ class PagesIT extends BrowserTest {
     BrowserUser v = new BrowserUser(pageWithoutJavaScript(), "mk-together");
     v.signInAs("Grace Adeyemi");
     v.open("/meetings");
-    v.page().locator("a[href$='/bodies/mktsp']").click();
+    v.page().locator("a[href$='/groups/mktsp']").click();
     screenshot(v.page(), "body");
     v.assertShows("Programme of meetings");
+    v.page().getByText("Standing items").click();
     v.assertShows("Training and workforce");
     v.page().locator("a[href$='/duties/yearly-contributions']").click();
+    v.page().getByText("Record work done outside Candour").click();
     v.page().locator("#note").fill("The shares are unchanged.");
     v.page().locator("[name=happened-day]").fill("2");
     v.page().locator("[name=happened-month]").fill("6");
@@ -226,9 +229,9 @@ class PagesIT extends BrowserTest {
     screenshot(v.page(), "duty");
     v.press("Record");
     v.assertShows("Your changes have been recorded");
-    assertTrue(v.page().url().contains("/bodies/mktsp"), v.page().url());
+    assertTrue(v.page().url().contains("/duties/yearly-contributions"), v.page().url());
     v.assertShows("The shares are unchanged.");
-    v.page().locator("#duty-yearly-contributions a[href$='/back']").first().click();
+    v.page().locator("main a[href$='/back']").first().click();
     v.press("Withdraw");
     v.assertShows("The entry has been withdrawn.");
     assertFalse(v.page().content().contains("The shares are unchanged."));

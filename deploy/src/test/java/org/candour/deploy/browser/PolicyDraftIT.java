@@ -58,7 +58,7 @@ class PolicyDraftIT extends BrowserTest {
     assertFalse(page.content().contains("Approve it,"), "the author cannot approve it");
 
     v.signInAs("Ben Yardley");
-    v.assertShows("Needs your attention");
+    v.assertShows("Your tasks");
     page.locator("a:has-text('Approve or return version')").click();
     checkPage(looks, page, "proposal");
     v.answer("answer", "approve");

@@ -123,10 +123,7 @@ record CanaryBusiness(CanaryCase subject) {
     subject.remember("URL for getFileOfCase", matter + "/files/" + file.path("file").asText());
   }
 
-  /**
-   * Writes a highlight report. Its draft lists this case's overdue and completed actions for those
-   * who read the case, and the group's risks for the group.
-   */
+  /** Writes a highlight report, whose draft is the board paper for its group. */
   void draftReports() {
     String register = "delivery-highlight-report";
     String period = ReportPeriod.containing(day(0), Month.APRIL, ReportPeriod.QUARTER).id();
@@ -142,7 +139,7 @@ record CanaryBusiness(CanaryCase subject) {
     subject.remember("report register", register);
     subject.remember("report period", period);
     subject.remember("report section", "done");
-    subject.remember("report table", "done--action-taken");
+    subject.remember("report table", "done--board-paper-verdict-1");
   }
 
   private JsonNode addItem(String business, Canary canary, String moreFields) {

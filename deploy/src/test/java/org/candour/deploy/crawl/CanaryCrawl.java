@@ -85,6 +85,7 @@ final class CanaryCrawl {
     subject.ids("pack").forEach(pack -> requestPdf(role, pack));
     search(role);
     requestSubjectAccess(role);
+    requestBoardPaper(role);
     subject.ids("chronology import").forEach(url -> previewImport(role, url));
   }
 
@@ -248,6 +249,15 @@ final class CanaryCrawl {
     if (role == Role.RESPONDENT && words.storedCanaries().contains(Canary.RETURN_FILE)) {
       mustFind(role, Canary.RETURN_FILE, words.wordInFile(Canary.RETURN_FILE));
     }
+  }
+
+  private void requestBoardPaper(Role role) {
+    send(role, post("getBoardPaperWithChairText", "/overview/paper", "{}"));
+    send(
+        role,
+        subject
+            .user(role)
+            .form("/p/" + subject.id("partnership") + "/overview/paper/download", "&format=word"));
   }
 
   /** Only the business unit gets a bundle, and even that has no drafts or other users' notes. */

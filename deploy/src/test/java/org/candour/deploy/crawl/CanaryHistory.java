@@ -53,7 +53,9 @@ record CanaryHistory(CanaryCase subject) {
         "{'reason': '$HISTORY_REMOVAL_REASON'}");
     subject.disclosures().erased(Canary.REMOVED_PAST_ACTION);
     String pages = "/p/" + subject.id("partnership");
-    subject.remember("URL for GET /p/{partnership}/history", pages + "/history?actions=open");
+    subject.remember(
+        "URL for GET /p/{partnership}/history",
+        pages + "/history?actions=open&selected=" + review.path("id").asText());
     subject.remember(
         "URL for GET /p/{partnership}/under-way/{type}",
         pages + "/under-way/" + subject.id("type") + "?from=" + review.path("id").asText());

@@ -60,7 +60,7 @@ final class CanaryRoutes {
           "listStoredDataOfCase",
           "getPublicReferral",
           "getPastReview",
-          "GET /p/{partnership}/bodies/{body}",
+          "GET /p/{partnership}/groups/{body}",
           "GET /p/{partnership}/reports/{register}/{period}",
           "getPeopleJournal");
 
@@ -76,7 +76,6 @@ final class CanaryRoutes {
       Map.ofEntries(
           Map.entry("{reference}/parts", "only=facts,steps,next,obligations,meetings,papers,names"),
           Map.entry("{partnership}/actions", "which=all"),
-          Map.entry("/actions/board", "which=all"),
           Map.entry("/actions/file", "which=all"),
           Map.entry("/spreadsheets/actions", "which=all"),
           Map.entry("/letters/agency", "agency={respondent}"),

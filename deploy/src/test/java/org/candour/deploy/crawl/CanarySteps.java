@@ -444,6 +444,15 @@ final class CanarySteps {
   }
 
   void scrutinise() {
+    for (String command : List.of("start-delay", "review-delay")) {
+      subject.onCase(
+          UNIT,
+          "{'do': '%s', 'review': 'review-1', 'cause': 'inquest', 'since': '%s', 'reviewBy': '%s', 'reason': '$DELAY_REASON'}",
+          command,
+          day(0),
+          day(30));
+    }
+    subject.onCase(UNIT, "{'do': 'end-delay', 'review': 'review-1', 'ended': '%s'}", day(0));
     subject.onCase(
         SCRUTINEER, "{'do': 'note-scrutiny', 'note': 'challenge', 'text': '$SCRUTINY_NOTE'}");
     subject.onCase(

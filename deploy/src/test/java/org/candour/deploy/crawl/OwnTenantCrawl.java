@@ -295,8 +295,14 @@ final class OwnTenantCrawl {
       return redirected("(/p/[^/]+/refer/.*)/you$", "$1/upload")
           .map(form -> new ScrapedForm(form.action(), form.fields(), form.from(), true));
     }
+    if (route.equals("/p/{partnership}/scrutiny/samples")) {
+      return redirected("/history/removal$", "/scrutiny/samples");
+    }
     if (route.endsWith("/lost-work")) {
       return redirected("/history/removal$", "/lost-work");
+    }
+    if (route.equals("/p/{partnership}/overview/paper")) {
+      return redirected("/paper/download$", "/paper");
     }
     if (route.equals("/p/{partnership}/history")) {
       return redirected("/history/removal$", "/history");

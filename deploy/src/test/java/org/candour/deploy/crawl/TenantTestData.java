@@ -328,7 +328,18 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("area", "Northshire");
     all.put("matchReason", "Another person.");
     all.put("/erasure:entry", ""); // lists everything
-    for (String day : new String[] {"startsAt", "agreed", "on", "until", "happened"}) {
+    for (String day :
+        new String[] {
+          "startsAt",
+          "agreed",
+          "on",
+          "until",
+          "happened",
+          "start-delay:since",
+          "review-delay:since",
+          "reviewBy",
+          "ended"
+        }) {
       all.put(day, "2026-11-16");
     }
     all.put("record-facts:facts", story.fact());
@@ -376,6 +387,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("getDeadlinesSheet:due", "all");
     all.put("getActionsSheet:which", "open");
     all.put("getFiguresSheet:to", TestClock.today().toString());
+    all.put("imported", "true");
     all.put("which", "0123456789abcdef"); // matches no session, so the crawl signs no user out
     all.put("later", "yes");
     all.put("only", "here");

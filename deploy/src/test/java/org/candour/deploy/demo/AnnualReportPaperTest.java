@@ -86,17 +86,17 @@ class AnnualReportPaperTest {
         .containsSubsequence(
             "We published 2 reviews this year: 1 about children and 1 about adults. Information sharing was",
             "Children: reviews and learning",
-            "We made 1 decision, which led to a statutory review",
-            Measure.DECISIONS.definition(),
-            "We published 1 review]",
+            "We held 1 rapid review, which led to a child safeguarding practice review.",
+            "We published 1 child safeguarding practice review]",
             "title=Maple",
             "We have completed the only action",
             "Adults: reviews and learning",
-            "[All agencies, 1, 0, 1, 2]",
-            "On 31 March 2011, 1 action was overdue")
+            "[All agencies, 1, 0, 1, 0, 2]",
+            "On 31 March 2011, 1 action was overdue",
+            Measure.HOW_COUNTED,
+            Measure.DECISIONS.definition())
         .containsOnlyOnce(Measure.DECISIONS.definition())
         .containsOnlyOnce(Measure.ACTIONS_COMPLETED.definition())
-        .contains("review: 1 decision.")
         .doesNotContain("withheld", "fewer than", "Review 1", "OLD-", "We concluded");
   }
 
@@ -115,9 +115,8 @@ class AnnualReportPaperTest {
             "We published no reviews this year",
             "Published April 2019",
             "Concerns were not shared.",
-            "We concluded 1 review, which has been published.",
+            "We concluded 1 Safeguarding Adult Review, which has been published.",
             "On 31 March 2019, 1 action was in progress",
-            Measure.ACTIONS_OPEN.definition(),
             "[Agree a protocol., Maple, NHS Black Country Integrated Care Board, April 2019]");
     assertThat(paper(DUDLEY, 2019).toString())
         .contains("We published 1 review this year", "We began the period with 1 open referral.")
@@ -131,7 +130,7 @@ class AnnualReportPaperTest {
         DUDLEY, 1, "safeguarding-adult-review", "sar", received, ActionSummary.Status.IN_PROGRESS);
     assertThat(paper(DUDLEY, 2012).toString())
         .containsSubsequence(
-            "We have published 1 review from this period since it ended",
+            "We have published 1 Safeguarding Adult Review since 31 March 2013",
             "Published August 2013",
             "On 31 March 2013, 1 review was under way. It has since been published.");
 
@@ -162,9 +161,9 @@ class AnnualReportPaperTest {
               "Not counted: 2 decisions without a time limit or an exact date.");
       assertThat(text.apply(2026))
           .containsSubsequence(
-              "considered on time",
-              "Not counted: 1 decision without a time limit or an exact date",
-              "Contents");
+              "Contents",
+              Measure.HOW_COUNTED,
+              "Not counted: 1 decision without a time limit or an exact date");
     }
   }
 
@@ -249,7 +248,7 @@ class AnnualReportPaperTest {
 
     assertThat(paper(MK, 2025).toString())
         .contains("We held 1 course]", "Yes, a lot: 3; Yes, a little: 0; No: 3");
-    assertThat(paper(MK, 2026).toString()).doesNotContain("We held");
+    assertThat(paper(MK, 2026).toString()).doesNotContainPattern("We held \\d+ course");
   }
 
   @Test
@@ -290,7 +289,7 @@ class AnnualReportPaperTest {
             new Passage.Chapter("Our work this year", true),
             new Passage.Chapter("Reviews and learning", true),
             new Passage.Heading("Child safeguarding practice reviews"),
-            new Passage.Words("We published 1 review."),
+            new Passage.Words("We published 1 local child safeguarding practice review."),
             new Passage.Chapter("Actions and results", true));
   }
 
@@ -309,7 +308,8 @@ class AnnualReportPaperTest {
     assertThat(report.sections().toString()).contains("came up most often");
     assertThat(QuotableFigure.in(report))
         .extracting(QuotableFigure::text)
-        .contains("2 of 2 actions were completed.", "We published 2 reviews.")
+        .contains(
+            "2 of 2 actions were completed.", "We published 2 child safeguarding practice reviews.")
         .noneMatch(text -> text.contains("came up most often"));
     assertThat(QuotableFigure.in(report)).extracting(QuotableFigure::id).doesNotHaveDuplicates();
   }
@@ -326,7 +326,8 @@ class AnnualReportPaperTest {
 
     assertThat(paper(MK, 2012).passages())
         .contains(
-            new Passage.Words("We considered 6 referrals on time, and none was late."),
+            new Passage.Words(
+                "6 of 6 rapid reviews reached the national Panel within 15 working days."),
             new Passage.Words("Information sharing: 6 reviews."))
         .doesNotHaveAnyElementsOfTypes(Passage.Bars.class);
   }

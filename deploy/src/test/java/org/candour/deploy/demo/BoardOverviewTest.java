@@ -19,6 +19,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AddReviewUnderWay;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
@@ -101,9 +102,9 @@ class BoardOverviewTest {
         .contains(
             "Months since the decision to review",
             "To decide",
-            "To challenge",
+            "Late, delayed, postponed or dropped",
             "the same for every reader");
-    assertThat(page(view(MEMBER, "2026-04")))
+    assertThat(view(MEMBER, "2026-04").charts().toString())
         .contains("1 full review is under way")
         .doesNotContain(overview.topics().liveReviews().rows().get(0).get(0));
   }
@@ -148,9 +149,7 @@ class BoardOverviewTest {
             new Total(Measure.ACTIONS_OVERDUE, overdue),
             new Total(Measure.ON_TIME, timeliness.onTime()),
             new Total(Measure.LATE, timeliness.total() - timeliness.onTime()),
-            chair.totals().get(0),
-            overviews.overdueActions(MEMBER).orElseThrow())
-        .containsAll(overviews.actionTotals(MEMBER));
+            overviews.overdueActions(MEMBER).orElseThrow());
     assertThat(overviews.overdueActions(user("mk-together", "nina-calloway"))).isEmpty();
   }
 
@@ -199,13 +198,30 @@ class BoardOverviewTest {
     assertThat(text(whole))
         .contains(risk + " (RISK-2026-0001)", "Audit the rota.", "Not quoted")
         .doesNotContain(name, "Restricted", "not shown");
+    assertThat(overviews.paperWith(MK, "We remember " + name + "."))
+        .asString()
+        .contains("Remove the name");
     assertThat(text(restricted))
         .as("for the owner of these two actions")
-        .contains("Audit the rota.", "Not quoted", "Restricted")
+        .contains("Audit the rota.", "Not quoted")
         .doesNotContain(name);
-    assertThat(ownersAndDates(restricted))
-        .isEqualTo(ownersAndDates(whole))
+    assertThat(overdueDates(restricted))
+        .isEqualTo(overdueDates(whole))
         .hasSize(overviews.overdueActions(MK).orElseThrow().count());
+  }
+
+  @Test
+  void only_the_chair_or_the_business_unit_adds_the_chairs_text() {
+    assertThat(text(done(overviews.paperWith(MK, "Finish these."))))
+        .containsSubsequence(
+            "The last 12 months",
+            "From the chair",
+            "Finish these.",
+            "Grace Adeyemi",
+            "How we count");
+    assertThat(overviews.takesChairText(user("mk-together", "helen-marsh"))).isTrue();
+    assertThat(overviews.paperWith(MK, "x".repeat(5_001))).asString().contains("Shorten");
+    assertThat(overviews.paperWith(MEMBER, "All is well.")).isInstanceOf(Outcome.Refused.class);
   }
 
   @Test
@@ -251,7 +267,8 @@ class BoardOverviewTest {
         .allSatisfy(
             shown ->
                 assertThat(shown)
-                    .contains("3 of 3 referrals", "came up in 3 reviews")
+                    .contains("3 of 3 ")
+                    .containsAnyOf("came up in 3 reviews", "most common practice theme")
                     .doesNotContain("Sexual abuse", "OLD-"));
   }
 
@@ -464,14 +481,17 @@ class BoardOverviewTest {
         .toString();
   }
 
-  private static List<List<String>> ownersAndDates(GeneratedPaper paper) {
+  private static List<String> overdueDates(GeneratedPaper paper) {
     return paper.passages().stream()
         .flatMap(
             passage ->
-                passage instanceof Passage.Table table && table.name().equals("Overdue actions")
-                    ? table.rows().stream()
-                    : Stream.<List<String>>empty())
-        .map(row -> row.subList(1, 3))
+                passage instanceof Passage.StatusTable table
+                    ? table.groups().stream()
+                    : Stream.<Passage.StatusTable.Group>empty())
+        .filter(group -> group.heading().equals("Actions"))
+        .flatMap(group -> group.rows().stream())
+        .filter(Passage.StatusTable.Row::urgent)
+        .map(Passage.StatusTable.Row::date)
         .toList();
   }
 

@@ -18,6 +18,8 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.disclosure.ReferredText;
+import org.candour.application.common.identifiers.IdentifierMatch;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.meetings.minutes.MinutesView;
@@ -28,6 +30,7 @@ import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.ReleaseView;
@@ -39,6 +42,7 @@ import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.http.DemoSignIns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -46,6 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
@@ -172,9 +177,43 @@ class DemoContentTest {
     return casework.lists().find(MANAGER, about, 1).rows().get(0).reference();
   }
 
+  static List<DemoSignIns.Role> cards() {
+    return DemoSignInProvider.bundledRoles();
+  }
+
+  @ParameterizedTest
+  @MethodSource("cards")
+  void finds_the_work_that_a_card_describes(DemoSignIns.Role role) {
+    new DemoPromises(casework).assertKept(role);
+  }
+
   @Test
-  void finds_the_work_that_each_card_describes() {
-    DemoRolesTest.assertWorkIsWaiting(casework);
+  void starts_with_a_full_and_healthy_case() {
+    new DemoPromises(casework).assertOpensOnFullHealthyCase();
+  }
+
+  @Test
+  void finds_one_delayed_review_whose_family_letter_gives_no_details() {
+    new DemoPromises(casework).assertOneReviewIsDelayed();
+    TenantUser unit = new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
+    String reference =
+        casework.lists().find(unit, "Harold Nightingale", 1).rows().get(0).reference();
+    assertThat(
+            casework
+                .contacts()
+                .letter(unit, reference, "relative-1", ContactLetter.DELAY)
+                .orElseThrow()
+                .toString())
+        .contains("wait for a separate process")
+        .doesNotContain("police", "criminal");
+  }
+
+  @Test
+  void is_told_which_words_of_a_shared_file_matched() {
+    assertThat(casework.referredTexts().list(MANAGER).orElseThrow())
+        .flatMap(ReferredText::matches)
+        .map(IdentifierMatch::found)
+        .containsExactly("Paula");
   }
 
   @Test

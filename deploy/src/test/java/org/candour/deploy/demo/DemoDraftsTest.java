@@ -20,19 +20,23 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.Store;
+import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.documents.CommentTask;
 import org.candour.engine.documents.Comments;
+import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -95,10 +99,10 @@ class DemoDraftsTest {
         REVIEW, REPORT, version, Optional.empty(), false, "Page 2", text);
   }
 
-  private static List<CommentTask.Kind> tasks(TenantUser user, String reference) {
+  private static List<Task.Kind> tasks(TenantUser user, String reference) {
     return casework.documents().tasks(user).stream()
         .filter(task -> task.reference().equals(reference))
-        .map(CommentTask::kind)
+        .map(item -> item.task().kind())
         .toList();
   }
 
@@ -119,8 +123,8 @@ class DemoDraftsTest {
   @Test
   void a_comment_on_a_replaced_version_is_kept_and_marked_and_needs_an_answer() throws IOException {
     String reference = reference("Doreen Ashcroft");
-    assertThat(tasks(MEMBER, reference)).containsExactly(CommentTask.Kind.COMMENT);
-    assertThat(tasks(REVIEWER, reference)).containsExactly(CommentTask.Kind.ANSWER_COMMENTS);
+    assertThat(tasks(MEMBER, reference)).containsExactly(Task.Kind.COMMENT);
+    assertThat(tasks(REVIEWER, reference)).containsExactly(Task.Kind.ANSWER_COMMENTS);
     attachVersion(reference);
 
     assertThat(refusals(MEMBER, reference, comment(2, "Too early.")))
@@ -207,6 +211,45 @@ class DemoDraftsTest {
                 inCase,
                 report(MANAGER, reference).versions().get(0).version().file().id()))
         .isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void each_round_of_comments_has_its_own_email() throws Exception {
+    try (DemoFixture own = DemoFixture.copyOf("dudley")) {
+      String reference = reference("Kenneth Bolam");
+      String caseId = own.casework.cases().view(MANAGER, reference).orElseThrow().id();
+      Store store = own.casework.cases().queries().store();
+      PersonId member = new PersonId("yasmin-holt");
+      for (int round = 0; round < 2; round++) {
+        assertThat(
+                own.casework
+                    .documents()
+                    .execute(
+                        REVIEWER,
+                        reference,
+                        new CommentCommand.CirculateDraft(
+                            REVIEW,
+                            REPORT,
+                            2,
+                            List.of("sar-committee"),
+                            CLOSES.plusDays(round),
+                            ""),
+                        CommandOptions.now()))
+            .isInstanceOf(Outcome.Done.class);
+        long entry =
+            own.casework.cases().view(MANAGER, reference).orElseThrow().history().stream()
+                .mapToLong(JournalEntry::sequence)
+                .max()
+                .orElseThrow();
+        List<OutboxRow> rows =
+            store.inTransactionWithRetry(
+                tx ->
+                    tx.repository(OutboxRepository.class)
+                        .about(MANAGER.partnership(), "yours", caseId, "comments#" + entry));
+        assertThat(rows).extracting(OutboxRow::person).contains(member);
+      }
+    }
   }
 
   @Test

@@ -3,14 +3,8 @@ package org.candour.deploy.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.http.DemoSignIns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,31 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DemoRolesTest {
   /** Fails unless the person on each card has the work that it describes. */
   static void assertWorkIsWaiting(Casework casework) {
-    for (DemoSignIns.Role role : DemoSignInProvider.bundledRoles()) {
-      TenantUser user =
-          new TenantUser(new PartnershipId(role.partnershipId()), new PersonId(role.personId()));
-      List<?> waiting =
-          switch (role.picture()) {
-            case "report" -> casework.reports().tasks(user);
-            case "chronology" ->
-                casework.lists().meetings(user).stream()
-                    .filter(meeting -> meeting.startsAt().start().isAfter(casework.now()))
-                    .toList();
-            case "reviewer" ->
-                casework.commissions().assignedTo(user).orElseThrow().stream()
-                    .filter(review -> review.requests() > 0)
-                    .toList();
-            default -> tasks(casework, user);
-          };
-      assertThat(waiting).as(role.title()).isNotEmpty();
-    }
-  }
-
-  private static List<?> tasks(Casework casework, TenantUser user) {
-    return Stream.concat(
-            casework.lists().work(user, true, 1).due().rows().stream(),
-            casework.lists().undatedTasks(user, true).stream())
-        .toList();
+    DemoPromises promises = new DemoPromises(casework);
+    DemoSignInProvider.bundledRoles().forEach(promises::assertKept);
+    promises.assertOpensOnFullHealthyCase();
+    promises.assertOneReviewIsDelayed();
   }
 
   /** Easter Sunday, a Monday before working hours, New Year's Eve and a leap day. */

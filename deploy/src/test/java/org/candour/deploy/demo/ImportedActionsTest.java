@@ -5,6 +5,7 @@ import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -25,19 +27,25 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.history.HistoryContents;
 import org.candour.application.reporting.history.PastReviewContinuation;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.actions.ImportedAction;
+import org.candour.application.reviews.actions.ListedAction;
+import org.candour.application.reviews.actions.WholePlan;
 import org.candour.deploy.PreviousRelease;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.summary.ActionSummary;
@@ -301,6 +309,158 @@ class ImportedActionsTest {
         casework.history().list(kent, false, 1).orElseThrow().rows().get(0).review();
     assertThat(review.reference() + " " + review.outcome()).isEqualTo("N1 none");
     assertThat(review.isUnderWay()).isFalse();
+  }
+
+  @Test
+  void stays_overdue_until_its_closure_is_signed_off() throws Exception {
+    done(plan(",,Hire a trainer.,mkcc,1/3/2026,Not started", TRACK, ""));
+    ActionView view = actions("Hire a trainer.").get(0);
+    String id = view.action().action();
+    ActionGroups before = groups();
+
+    done(
+        casework
+            .actions()
+            .report(
+                UNIT,
+                view.reference(),
+                new ActionReportCommand.ReportAction(
+                    id, ActionPlanEvent.ActionReported.Progress.CANNOT, "We have no staff."),
+                NOW));
+    assertThat(groups().overdue()).hasSameSizeAs(before.overdue());
+    assertThat(listed(ActionSearchCriteria.ProgressFilter.OVERDUE, "Hire a trainer")).hasSize(1);
+
+    done(
+        casework
+            .cases()
+            .execute(
+                UNIT,
+                view.reference(),
+                new ActionCommand.AnswerAction(id, true, Optional.empty()),
+                NOW));
+    assertThat(groups().dropped()).hasSize(before.dropped().size() + 1);
+    assertThat(groups().all()).hasSameSizeAs(before.all());
+  }
+
+  @Test
+  void is_listed_with_live_actions_and_keeps_a_date_that_it_missed() throws Exception {
+    String review = pastReview("OLD 30");
+    done(plan("OLD 30,,Count the lanyards.,mkcc,2/3/2026,Not started", TRACK, ""));
+    done(plan("OLD 30,,Order lanyards.,mkcc,1/3/2026,Not started", ImportChoices.NONE, ""));
+    done(plan("OLD 30,,Order lanyards.,mkcc,1/3/2028,In progress", ImportChoices.NONE, ""));
+
+    assertThat(listed(ActionSearchCriteria.ProgressFilter.OVERDUE, "lanyards"))
+        .containsExactly("Order lanyards.", "Count the lanyards.");
+    assertThat(listed(ActionSearchCriteria.ProgressFilter.CLOSED, "lanyards")).isEmpty();
+    assertThat(
+            casework
+                .actions()
+                .listWithImported(
+                    ReportingFixture.user("mk-together", "fiona-garrick"),
+                    ActionSearchCriteria.open(),
+                    1)
+                .rows())
+        .noneMatch(ImportedAction.class::isInstance);
+
+    Selected later =
+        new Selected(
+            stored(review).openActions().get(0).id(),
+            Optional.empty(),
+            Optional.of(LocalDate.of(2028, 3, 1)));
+    done(casework.history().track(UNIT, new TrackImportedActions(List.of(later)), NOW));
+    assertThat(listed(ActionSearchCriteria.ProgressFilter.OVERDUE, "lanyards")).hasSize(2);
+  }
+
+  @Test
+  void arrives_in_a_live_case_whole_and_in_order() throws Exception {
+    String reference = refer("Osric Pellingham").reference();
+    String rows =
+        reference
+            +
+"""
+,First.,Meet.,All agencies,1/3/2027,In progress
+,,Plan.,mkcc,,Not started
+,,Train.,mkcc,1/3/2027,Not started
+,Second.,Audit.,mkcc,1/3/2025,Completed
+,Third.,Survey.,mkcc,1/3/2025,"Closed, not completed"
+,Fourth.,,,,
+""";
+    List<String> whole =
+        List.of(
+            "1 First. [Meet., Plan., Train.]",
+            "2 Second. [Audit.]",
+            "3 Third. [Survey.]",
+            "4 Fourth. []");
+    done(plan(rows, ImportChoices.NONE, ""));
+    assertThat(outline(reference)).isEqualTo(whole);
+    List<Integer> counts = groups().groups().stream().map(List::size).toList();
+
+    done(plan(rows, TRACK, ""));
+
+    assertThat(outline(reference)).isEqualTo(whole);
+    assertThat(groups().groups().stream().map(List::size)).isEqualTo(counts);
+    assertThat(casework.actions().ofCase(UNIT, reference))
+        .extracting(view -> view.action().state().displayText())
+        .containsExactly("In progress", "Not started", "Completed", "Closed, not completed");
+    assertThat(actions("Meet.").get(0).owner()).isEqualTo("All agencies");
+    PastReview kept = casework.actions().importedPlan(UNIT, reference).orElseThrow();
+    assertThat(kept.items()).extracting(PastItem::text).containsOnly("", "Plan.");
+    assertThat(done(plan(rows, TRACK, "")).saved()).isFalse();
+
+    erase(reference, ActionPlanEvent.ActionAgreed.TEXT::equals);
+    assertThat(stored(kept.id()).items(PastItem.Kind.ACTION)).hasSize(1);
+  }
+
+  @Test
+  void takes_a_recommendations_theme_into_its_case() throws Exception {
+    String reference = refer("Lucan Farthingale").reference();
+    done(
+        casework
+            .history()
+            .importer(UNIT, HistoryContents.ACTIONS)
+            .orElseThrow()
+            .confirm(
+                csv("Review,Recommendation,Action,Themes\n" + reference + ",Ask more.,,Neglect"),
+                TRACK));
+    assertThat(casework.cases().view(UNIT, reference).orElseThrow().history().toString())
+        .contains("RecommendationClassified");
+  }
+
+  private static List<String> outline(String reference) {
+    CaseView view = casework.cases().view(UNIT, reference).orElseThrow();
+    return new WholePlan(
+            view.caller(),
+            view.assessment().plan(),
+            casework.actions().ofCase(UNIT, reference),
+            casework.actions().importedPlan(UNIT, reference))
+        .parts().stream()
+            .map(part -> part.number() + " " + part.text() + " " + texts(part.actions()))
+            .toList();
+  }
+
+  private static List<String> listed(ActionSearchCriteria.ProgressFilter which, String text) {
+    return texts(
+        casework
+            .actions()
+            .listWithImported(UNIT, new ActionSearchCriteria("", "", which, text), 1)
+            .rows());
+  }
+
+  private static List<String> texts(List<ListedAction> actions) {
+    return actions.stream()
+        .map(
+            action ->
+                action instanceof ImportedAction past
+                    ? past.item().text()
+                    : ((ActionView) action).action().description().displayText())
+        .toList();
+  }
+
+  private static ActionGroups groups() {
+    return ActionGroups.of(
+        summaries().includingConflicts(),
+        ReportPeriod.containing(ReportingFixture.TODAY, Month.APRIL, ReportPeriod.YEAR),
+        ReportingFixture.TODAY);
   }
 
   private static void erase(String reference, Predicate<String> fields) {

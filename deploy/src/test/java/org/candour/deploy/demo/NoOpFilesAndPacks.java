@@ -12,5 +12,5 @@ public final class NoOpFilesAndPacks implements DemoDocuments {
       TenantUser user, AttachmentTarget target, String name, List<List<String>> rows) {}
 
   @Override
-  public void pack(TenantUser user, PackTarget target) {}
+  public void pack(TenantUser user, PackTarget.OfMeeting target) {}
 }

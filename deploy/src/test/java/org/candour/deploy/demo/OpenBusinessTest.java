@@ -2,6 +2,7 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +12,13 @@ import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.meetings.minutes.MinutesService;
+import org.candour.application.work.business.GroupRecords;
 import org.candour.application.work.business.GroupWork;
 import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.business.OpenItem;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,7 +145,7 @@ class OpenBusinessTest {
     assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotContain(task.id());
     OpenItem report = item(MANAGER, "review-group", "This quarter");
     assertThat(report.detail())
-        .containsPattern("0 of \\d+ sections written. With the Review Group");
+        .containsPattern("0 of \\d+ sections? written. With the Review Group");
     assertThat(report.due()).isEqualTo(task.due());
   }
 
@@ -156,11 +159,11 @@ class OpenBusinessTest {
   }
 
   @Test
-  void has_one_way_for_each_user_to_start_an_audit_or_a_course() {
+  void has_one_way_to_start_an_audit_or_a_course() {
     assertThat(startable(DUDLEY))
         .contains("multi-agency-audit", "multi-agency-course")
         .doesNotContain("case-file-audit", "course-follow-up");
-    assertThat(startable(SCHOOL)).containsExactly("case-file-audit");
+    assertThat(startable(SCHOOL)).isEmpty();
   }
 
   private static List<String> startable(TenantUser user) {
@@ -168,5 +171,30 @@ class OpenBusinessTest {
         .flatMap(group -> group.types().stream())
         .map(ReviewType::id)
         .toList();
+  }
+
+  @Test
+  @Tag("long")
+  void gives_a_missed_task_one_date_everywhere_even_if_its_group_has_no_members() throws Exception {
+    String duty = "child-death-highlights";
+    try (DemoFixture start = DemoFixture.copyOf("mk-together")) {
+      LocalDate first =
+          start.casework.duties().of(MANAGER, "child-death").orElseThrow().due(duty).orElseThrow();
+      DemoFixture own =
+          new DemoFixture(start.installation, DemoFixture.START.plus(Duration.ofDays(532)));
+      new RecurringDutyProjector(own.installation.store(), own.cache, own.clock)
+          .rebuild(MANAGER.partnership());
+      GroupRecords group =
+          own.casework.openBusiness().records(MANAGER, "child-death").orElseThrow();
+
+      assertThat(own.casework.duties().of(MANAGER, "child-death").orElseThrow().due(duty))
+          .contains(first);
+      for (List<OpenItem> list : List.of(group.work().items(), group.duties())) {
+        assertThat(list)
+            .filteredOn(item -> item.id().equals(duty) && item.isOverdue())
+            .extracting(item -> LondonTime.lastDay(item.due().orElseThrow().before()))
+            .containsExactly(first);
+      }
+    }
   }
 }

@@ -39,6 +39,7 @@ import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.application.reviews.reports.ReportTask;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -51,7 +52,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
-import org.candour.engine.reports.ReportTask;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.cases.TaskLinks;
 import org.candour.web.common.challenges.ChallengeList;
@@ -407,8 +407,7 @@ class PeriodReportTest {
                     Optional.empty())));
     ReportKey key = start(MK, "delivery-highlight-report", "2026-04");
     writeAll(MK, key);
-    PeriodReportView sent =
-        done(reports.send(DELIVERY, key, fixture.attachments, CommandOptions.now()));
+    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
     assertThat(sent.differences()).isEmpty();
     assertThat(page(sent)).contains("Audit the $1 ward");
 
@@ -510,36 +509,45 @@ class PeriodReportTest {
     PeriodReportView sent = done(reports.send(DELIVERY, key, fixture.attachments, NOW));
     assertThat(reports.paper(DELIVERY, key)).contains(draft);
     assertThat(page(sent))
-        .contains("We concluded 1 review, which has not been published", "1 confidential action")
+        .contains(", which has not been published", "We completed 1 action")
         .doesNotContain("Concerns were not shared", "Agree a protocol", "Private title", "OLD-");
   }
 
   @Test
-  void a_highlight_report_gives_its_scope_when_the_partnership_has_more_actions() {
-    LocalDate received = LocalDate.of(1998, 5, 6);
-    fixture.importReviews(MK, 2, "adult-rapid-review", "sar", received);
-    fixture.importReviews(MK, 1, "child-death-review", "", received);
+  void a_highlight_report_quotes_unpublished_actions_and_only_those_of_its_group() {
+    fixture.importReviews(
+        MK,
+        1,
+        "adult-rapid-review",
+        "sar",
+        LocalDate.of(1998, 5, 6),
+        ActionSummary.Status.IN_PROGRESS);
 
     assertThat(
-            reports
-                .paper(MK, new ReportKey("review-highlight-report", "1998-10"))
-                .orElseThrow()
-                .toString())
-        .containsSubsequence(
-            "We completed 2 actions",
-            "This counts only actions from: ",
-            "The whole partnership had 3.");
+            Stream.of("review", "child-death")
+                .map(
+                    group ->
+                        reports
+                            .paper(MK, new ReportKey(group + "-highlight-report", "2026-01"))
+                            .orElseThrow()
+                            .toString()))
+        .noneMatch(paper -> paper.contains("confidential action"))
+        .filteredOn(paper -> paper.contains("Agree a protocol"))
+        .hasSize(1);
   }
 
   @Test
   void a_highlight_report_goes_to_the_partnership_and_omits_its_empty_sections() {
     ReportKey key = start(MK, "delivery-highlight-report", "2005-07");
-    writeAll(DELIVERY, key);
     PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
 
     assertThat(page(sent))
-        .contains("July to September 2005", "We completed no actions.", "no actions were overdue.")
+        .contains("July to September 2005", "How we count")
         .doesNotContain("None.", "Decisions wanted");
+    assertThat(reports.paper(MK, key).orElseThrow())
+        .asString()
+        .contains("How we count")
+        .doesNotContain("From the chair", "Receive the highlight report");
     assertThat(casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow().meetings())
         .extracting(CaseView.MeetingLink::body)
         .containsExactly("mktsp");

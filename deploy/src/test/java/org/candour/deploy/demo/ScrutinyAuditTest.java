@@ -515,7 +515,8 @@ class ScrutinyAuditTest {
                 .document()
                 .toString())
         .contains(
-            "The sample was 1 of the 1 decided case that the auditor could read, chosen at random. Imported reviews, and cases that the auditor cannot read, are not eligible.");
+            "The auditor fully agreed with the decision in 1 of 1 case. The sample was 1 of the 1 decided case that the auditor could read, chosen at random.",
+            "Imported reviews, and cases that the auditor cannot read, are not eligible.");
     assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
         .isEmpty();
     long sample = casework.scrutiny().samples(DIANE).orElseThrow().get(0).sequence();

@@ -30,6 +30,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.DisclosureCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.LearningCommand;
@@ -58,12 +59,14 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.proof.ByteString;
@@ -121,6 +124,16 @@ class SharedTextTest {
 
   private static void olderNodeWasProbed(Duration ago) {
     PreviousRelease.beforeVersion1(fixture.installation.store()).wasProbed(ago);
+  }
+
+  @Test
+  void is_checked_in_the_reason_for_a_delay() {
+    String reference = refer("Orla Pemberley");
+    LocalDate today = LondonTime.dayOf(casework.now());
+    DelayCommand delay =
+        new DelayCommand.StartDelay(
+            REVIEW, DelayKind.INQUEST, today, today.plusDays(30), "The inquest on Orla is in May.");
+    assertThat(refusal(casework.cases().execute(UNIT, reference, delay, NOW))).contains("“Orla”");
   }
 
   @Test

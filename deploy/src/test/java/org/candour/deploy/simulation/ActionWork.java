@@ -135,11 +135,9 @@ record ActionWork(Visit visit) {
               ? ActionPlanEvent.ActionReported.Progress.CANNOT
               : ActionPlanEvent.ActionReported.Progress.DONE;
       report(world, user, reference, action, progress);
-      tallied.became(
-          progress == ActionPlanEvent.ActionReported.Progress.DONE
-              ? TalliedAction.State.DONE
-              : TalliedAction.State.DROPPED,
-          world.clock().today());
+      if (progress == ActionPlanEvent.ActionReported.Progress.DONE) {
+        tallied.became(TalliedAction.State.DONE, world.clock().today());
+      }
       return progress.name();
     }
     boolean accepts = !plot.setback();
@@ -156,6 +154,8 @@ record ActionWork(Visit visit) {
                     options));
     if (!accepts) {
       tallied.became(TalliedAction.State.OPEN, world.clock().today());
+    } else if (tallied.isOpen()) {
+      tallied.became(TalliedAction.State.DROPPED, world.clock().today());
     }
     return accepts ? "accepted" : "sent back";
   }

@@ -19,7 +19,7 @@ record BoardChecks(World world, Reading reading) {
   void home() {
     Reading home = reading.in("Home");
     HomeView view = world.casework().home().view(reading.reader()).orElseThrow();
-    view.totals().forEach(total -> home.expect(total.count(), total.measure()));
+
     if (view.caller().role() == PrimaryRole.CHAIR) {
       home.expect(view.timeliness().map(HomeView.Timeliness::onTime).orElse(0), Measure.ON_TIME);
       home.expect(
@@ -40,9 +40,6 @@ record BoardChecks(World world, Reading reading) {
     Reading actions = reading.in("Actions");
     actions.expect(
         board().overdueActions(reading.reader()).orElseThrow().count(), Measure.ACTIONS_OVERDUE);
-    board()
-        .actionTotals(reading.reader())
-        .forEach(total -> actions.expect(total.count(), total.measure()));
   }
 
   void overview() {
@@ -50,6 +47,7 @@ record BoardChecks(World world, Reading reading) {
     BoardOverview overview = board().view(reading.reader(), year()).orElseThrow();
     overview.totals().forEach(total -> page.expect(total.count(), total.measure()));
     overview.charts().forEach(page::expectChart);
+    page.expectThemes(overview.topics().themes().rows());
     Chart actions = overview.topics().actions();
     for (Agency agency : world.framework().policyAgencies()) {
       actions.rows().stream()

@@ -7,6 +7,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.document.chart.Chart;
 
 /** Reads Compare and its downloads, if the reader may. */
 record ComparisonChecks(World world, Reading reading) {
@@ -22,13 +23,26 @@ record ComparisonChecks(World world, Reading reading) {
                     reading.of(
                         Tally.Scope.of(
                             concept,
-                            review -> ReviewCategories.of(review.type).contains(concept))));
+                            review ->
+                                ReviewCategories.of(review.type).contains(concept)
+                                    || review
+                                        .outcome
+                                        .filter(
+                                            option ->
+                                                option
+                                                    .concepts()
+                                                    .contains(concept.replace(' ', '-')))
+                                        .filter(
+                                            option ->
+                                                !review.decided.isAfter(reading.period().last()))
+                                        .isPresent())));
               }
             });
   }
 
   private static void page(Comparison comparison, Reading reading) {
     comparison.charts().forEach(reading.in("Compare")::expectChart);
+    comparison.charts().forEach(chart -> medians(chart, reading.in("Compare")));
     MeasuresResponse.Compared response = MeasuresResponse.of(comparison).partnerships().get(0);
     Reading api = reading.in("Compare API");
     api.expectRows(
@@ -39,6 +53,26 @@ record ComparisonChecks(World world, Reading reading) {
     api.expect(
         response.outcomes().stream().mapToLong(share -> share.decisions().orElseThrow()).sum(),
         Measure.DECISIONS);
+  }
+
+  private static void medians(Chart chart, Reading reading) {
+    cell(chart, "Median calendar days to a decision")
+        .ifPresent(
+            shown -> reading.expectMedian(shown, Measure.DECISIONS, review -> review.decided));
+    cell(chart, "Median days to conclude")
+        .ifPresent(
+            shown ->
+                reading.expectMedian(shown, Measure.REVIEWS_CONCLUDED, TalliedReview::concluded));
+    cell(chart, "Median days to publish")
+        .ifPresent(
+            shown ->
+                reading.expectMedian(shown, Measure.REVIEWS_PUBLISHED, review -> review.published));
+  }
+
+  private static Optional<String> cell(Chart chart, String heading) {
+    return Optional.of(chart.columns().indexOf(heading))
+        .filter(column -> column >= 0)
+        .map(column -> chart.rows().get(0).get(column));
   }
 
   void downloads() {

@@ -25,7 +25,6 @@ import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.application.reviews.actions.ActionView;
-import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
 import org.candour.domain.pathway.ReviewType;
@@ -306,7 +305,7 @@ final class ListComparison {
           actions,
           sight,
           TaskList.line(ReviewType.OF_CASE, action.action(), name),
-          LondonTime.endOf(action.by()),
+          LondonTime.endOf(action.dates().binding()),
           isOverdue(action),
           sight.isShown() ? sight.subject() : "");
     }
@@ -319,7 +318,7 @@ final class ListComparison {
   }
 
   private boolean isOverdue(ActionStatus action) {
-    return action.state().isOpen() && action.by().isBefore(LondonTime.dayOf(now));
+    return action.isOverdue(LondonTime.dayOf(now));
   }
 
   private void deadlines() {
@@ -370,13 +369,17 @@ final class ListComparison {
   }
 
   private void home() {
-    Optional<HomeView> found =
-        casework.home().viewWithAttention(user).map(HomeService.WithAttention::view);
+    Optional<HomeView> found = casework.home().view(user);
     assertThat(found.isPresent()).as("%s has a home page", user).isEqualTo(!sights.isEmpty());
     found.ifPresent(
         home -> {
           homeTasks(home.tasks());
           liveReviews(home);
+          assertThat(casework.home().today(user, false).orElseThrow().reviews().rows())
+              .as("the reviews on the page, against the API's")
+              .map(LiveReviews.Review::progress)
+              .containsExactlyInAnyOrderElementsOf(
+                  home.reviews().rows().stream().map(LiveReviews.Review::progress).toList());
           if (home.caller().inBusinessUnit()) {
             overdueActions(
                 home.overdueActions().stream().mapToInt(HomeView.AgencyCount::count).sum());

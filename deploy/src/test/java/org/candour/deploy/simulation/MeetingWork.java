@@ -15,6 +15,7 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
@@ -136,13 +137,12 @@ record MeetingWork(Visit visit) {
     if (visit
         .casework()
         .home()
-        .viewWithAttention(confirmer)
+        .tasks(confirmer, ListRows.WorkFilter.Due.ALL, 1, false)
         .orElseThrow()
-        .attention()
-        .approvals()
-        .minutes()
+        .page()
+        .rows()
         .stream()
-        .noneMatch(waiting -> waiting.meeting().equals(meeting.meeting()))) {
+        .noneMatch(task -> task.path().endsWith(meeting.meeting() + "/minutes"))) {
       throw new Attempts.Refusal("The chair is not asked to confirm the minutes.");
     }
     long sent =

@@ -7,6 +7,10 @@ import org.candour.application.reporting.figures.Measure;
 
 /** A way in which a headline states a figure, which is the sum of these measures. */
 record Phrase(Pattern pattern, List<Measure> measures) {
+  private static final String MET = " [^.\\d]*(reviews?|referrals?) [\\w ]*(on time|within \\d)";
+
+  static final Phrase ON_TIME = of("# of \\d+" + MET, Measure.ON_TIME);
+
   static final List<Phrase> ALL =
       List.of(
           of("# referrals? received", Measure.REFERRALS),
@@ -15,21 +19,22 @@ record Phrase(Pattern pattern, List<Measure> measures) {
           of("received # referral", Measure.REFERRALS),
           of("and closed #", Measure.CLOSED),
           of("# referrals? (was|were) still open", Measure.OPEN),
-          of("made # decision", Measure.DECISIONS),
+          of("We held # rapid reviews?([,.]|$)", Measure.DECISIONS),
           of("# decisions? made", Measure.DECISIONS),
-          of("# of \\d+ referrals? (\\w+ )?considered on time", Measure.ON_TIME),
-          of("of # referrals? (\\w+ )?considered on time", Measure.ON_TIME, Measure.LATE),
-          of("We considered # referral", Measure.ON_TIME),
+          ON_TIME,
+          of("of #" + MET, Measure.ON_TIME, Measure.LATE),
+          of("and dropped #", Measure.ACTIONS_NOT_COMPLETED),
           of("# referrals? considered late", Measure.LATE),
           of("missed its own limit in #", Measure.LATE),
           of("# (full )?reviews? (\\w+ )?(under way|past)", Measure.REVIEWS_UNDER_WAY),
-          of("We published # review", Measure.REVIEWS_PUBLISHED),
-          of("We concluded # review", Measure.REVIEWS_CONCLUDED),
+          of("We published #", Measure.REVIEWS_PUBLISHED),
+          of("We concluded #", Measure.REVIEWS_CONCLUDED),
           of("We completed (?:all )?#", Measure.ACTIONS_COMPLETED),
           of("# of \\d+ (actions? )?\\w+ completed", Measure.ACTIONS_COMPLETED),
           of(
               "of # actions? \\w+ (overdue|completed)",
               Measure.ACTIONS_COMPLETED,
+              Measure.ACTIONS_NOT_COMPLETED,
               Measure.ACTIONS_OPEN,
               Measure.ACTIONS_OVERDUE),
           of("(?<!of )#( of \\d+)? actions? (\\w+ )?overdue", Measure.ACTIONS_OVERDUE),

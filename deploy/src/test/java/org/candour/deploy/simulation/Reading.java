@@ -2,7 +2,15 @@ package org.candour.deploy.simulation;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.figures.Measure;
@@ -87,6 +95,60 @@ record Reading(
     return rows.stream().mapToInt(row -> Integer.parseInt(row.get(column))).sum();
   }
 
+  /** Expects the median of the days from referral to a milestone, for what a measure counts. */
+  void expectMedian(String shown, Measure measure, Function<TalliedReview, LocalDate> milestone) {
+    long[] days =
+        counted(measure).stream()
+            .map(tally::review)
+            .mapToLong(review -> ChronoUnit.DAYS.between(review.received, milestone.apply(review)))
+            .sorted()
+            .toArray();
+    OptionalDouble median =
+        Arrays.stream(days)
+            .skip(Math.max(0, days.length - 1) / 2)
+            .limit(2L - days.length % 2)
+            .average();
+    median.ifPresent(any -> findings.compared("Medians"));
+    require(
+        median.equals(
+            shown.equals("None")
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(Double.parseDouble(shown))),
+        "the median for %s is %s, but the days are %s"
+            .formatted(measure, shown, Arrays.toString(days)));
+  }
+
+  /** Expects rows that begin with a theme and end with its number of reviews. */
+  void expectThemes(List<List<String>> rows) {
+    Map<String, Integer> tallied = new TreeMap<>();
+    tally
+        .reviews(scope)
+        .flatMap(review -> review.themes.entrySet().stream())
+        .filter(theme -> theme.getValue().stream().anyMatch(period::contains))
+        .forEach(theme -> tallied.merge(theme.getKey(), 1, Integer::sum));
+    Map<String, Integer> shown = new TreeMap<>();
+    rows.forEach(row -> shown.put(row.get(0), Integer.valueOf(row.get(row.size() - 1))));
+    shown.values().removeIf(count -> count == 0);
+    tallied.keySet().forEach(any -> findings.compared("Themes"));
+    require(shown.equals(tallied), "the themes are " + shown + ", but the tally has " + tallied);
+  }
+
+  void expectSpending(String pounds) {
+    long pence =
+        tally
+            .reviews(scope)
+            .flatMap(review -> review.spending.entrySet().stream())
+            .filter(day -> period.contains(day.getKey()))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+    if (pence != 0) {
+      findings.compared("Money");
+    }
+    require(
+        new BigDecimal(pounds.replaceAll("[£,]", "")).movePointRight(2).longValueExact() == pence,
+        "reviews cost " + pounds + ", but the tally has " + pence + " pence");
+  }
+
   /** Checks every {@link Phrase} in a text. */
   void expectPhrases(String text) {
     for (Phrase phrase : Phrase.ALL) {
@@ -106,7 +168,11 @@ record Reading(
       if (passage instanceof Passage.Table table && table.heads().get(0).equals("Measure")) {
         expectRows(table.rows(), 0);
       } else if (passage instanceof Passage.Table table) {
-        expectColumns(table.heads(), table.rows());
+        expectColumns(
+            table.heads(),
+            table.rows().subList(0, table.rows().size() - (table.totalled() ? 1 : 0)));
+      } else if (passage instanceof Passage.Heading heading) {
+        expectPhrases(heading.text());
       } else if (passage instanceof Passage.KeyFigures key) {
         key.figures().forEach(figure -> expectPhrases(figure.value() + " " + figure.caption()));
       } else if (passage instanceof Passage.Words words) {

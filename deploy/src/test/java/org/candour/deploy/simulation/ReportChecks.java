@@ -27,7 +27,11 @@ final class ReportChecks {
           "Referrals", List.of(Measure.REFERRALS, Measure.CLOSED, Measure.OPEN),
           "Timeliness of reviews that have a time limit", List.of(Measure.ON_TIME, Measure.LATE),
           "Actions",
-              List.of(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_OPEN, Measure.ACTIONS_OVERDUE));
+              List.of(
+                  Measure.ACTIONS_COMPLETED,
+                  Measure.ACTIONS_OPEN,
+                  Measure.ACTIONS_OVERDUE,
+                  Measure.ACTIONS_NOT_COMPLETED));
 
   /** The measure that a table's rows add up to. */
   private static final Map<String, Measure> BREAKDOWNS =
@@ -53,6 +57,9 @@ final class ReportChecks {
                     .anyMatch(
                         section ->
                             !section.shows().isEmpty()
+                                && !section
+                                    .shows()
+                                    .contains(PeriodReportTemplate.Listing.BOARD_PAPER)
                                 && world.reviewTypes().stream()
                                     .anyMatch(review -> section.covers(review.id()))))
         .toList();
@@ -183,7 +190,20 @@ final class ReportChecks {
       reading.expectColumns(table.columns(), rows.subList(0, rows.size() - 1));
       reading.expectColumns(table.columns(), rows.subList(rows.size() - 1, rows.size()));
     }
-    table.headline().ifPresent(reading::expectPhrases);
+    if (table.title().equals("Most common themes")) {
+      reading.expectThemes(rows);
+    }
+    if (table.title().equals("Cost of reviews")) {
+      reading.expectSpending(rows.isEmpty() ? "0" : rows.get(rows.size() - 1).get(2));
+    }
+    // These headlines have a sentence for each type of review.
+    if (measures.contains(Measure.ON_TIME)) {
+      reading.expect(
+          Phrase.ON_TIME.numbersIn(table.headline().orElse("")).mapToInt(Integer::parseInt).sum(),
+          Measure.ON_TIME);
+    } else {
+      table.headline().ifPresent(reading::expectPhrases);
+    }
   }
 
   private static Tally.Scope scope(

@@ -33,6 +33,9 @@ record ReportWork(Visit visit) {
                   section.questions().stream()
                       .collect(Collectors.toMap(ReportQuestion::id, question -> Answers.TEXT))));
     }
+    if (!report.decided()) {
+      return "started";
+    }
     Optional<PersonId> signer =
         report.signers().stream().min(Comparator.comparing(PersonId::value));
     if (report.canCheck()) {

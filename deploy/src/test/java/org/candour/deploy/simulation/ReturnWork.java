@@ -15,6 +15,8 @@ import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.work.home.ListedTask;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.Owner;
@@ -206,12 +208,12 @@ record ReturnWork(Visit visit) {
     if (visit
         .casework()
         .home()
-        .viewWithAttention(approver)
+        .tasks(approver, ListRows.WorkFilter.Due.ALL, 1, false)
         .orElseThrow()
-        .attention()
-        .approvals()
-        .returns()
-        .isEmpty()) {
+        .page()
+        .rows()
+        .stream()
+        .noneMatch(task -> task.kind() == ListedTask.Kind.RETURN_APPROVAL)) {
       throw new Attempts.Refusal("The manager is not asked to approve the return.");
     }
     visit.world().openCase(approver, visit.reference());

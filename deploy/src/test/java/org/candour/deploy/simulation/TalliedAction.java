@@ -32,8 +32,15 @@ final class TalliedAction {
     states.put(day, state);
   }
 
+  /** A date that has been missed still counts. */
   void postponed(LocalDate day, LocalDate until) {
-    due.put(day, until);
+    if (!day.isAfter(due.lastEntry().getValue())) {
+      due.put(day, until);
+    }
+  }
+
+  boolean isOpen() {
+    return states.lastEntry().getValue() == State.OPEN;
   }
 
   void checked(LocalDate day) {
@@ -53,6 +60,8 @@ final class TalliedAction {
       case ACTIONS_ON_TIME, ACTIONS_LATE ->
           counts(Measure.ACTIONS_COMPLETED, period, end)
               && last.getKey().isAfter(by) == (measure == Measure.ACTIONS_LATE);
+      case ACTIONS_NOT_COMPLETED ->
+          last.getValue() == State.DROPPED && period.contains(last.getKey());
       case ACTIONS_OPEN -> last.getValue() == State.OPEN && !pastDue;
       case ACTIONS_OVERDUE -> last.getValue() == State.OPEN && pastDue;
       case IMPACT_CHECKED -> checks.stream().anyMatch(period::contains);

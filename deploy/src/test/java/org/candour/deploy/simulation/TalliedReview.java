@@ -2,6 +2,7 @@ package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,9 +38,19 @@ final class TalliedReview {
   /** The days on which each of a scrutineer's concerns arose. */
   Map<Measure, List<LocalDate>> concerns = Map.of();
 
+  /** The days on which each theme was found, by its name. */
+  final Map<String, List<LocalDate>> themes = new HashMap<>();
+
+  /** Each day's invoices less its credits, in pence. */
+  final Map<LocalDate, Long> spending = new HashMap<>();
+
   TalliedReview(ReviewType type, LocalDate received) {
     this.type = type;
     this.received = received;
+  }
+
+  LocalDate concluded() {
+    return Collections.min(List.of(signedOff, published));
   }
 
   boolean isFull() {
@@ -58,7 +69,7 @@ final class TalliedReview {
     if (type.isLedElsewhere()) {
       return measure == Measure.CONTRIBUTIONS && period.contains(received);
     }
-    LocalDate concluded = Collections.min(List.of(signedOff, published));
+    LocalDate concluded = concluded();
     List<LocalDate> arose = concerns.getOrDefault(measure, List.of());
     return switch (measure) {
       case REFERRALS -> period.contains(received);
@@ -81,6 +92,7 @@ final class TalliedReview {
           ACTIONS_ON_TIME,
           ACTIONS_LATE,
           ACTIONS_COMPLETED,
+          ACTIONS_NOT_COMPLETED,
           ACTIONS_OPEN,
           ACTIONS_OVERDUE,
           IMPACT_CHECKED ->

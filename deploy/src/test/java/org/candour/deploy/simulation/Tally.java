@@ -119,6 +119,14 @@ final class Tally {
         .toList();
   }
 
+  /** Returns the reviews that a figure covers, whatever their dates. */
+  Stream<TalliedReview> reviews(Scope scope) {
+    return reviews.keySet().stream()
+        .filter(each -> !setAside.contains(each))
+        .map(this::review)
+        .filter(review -> scope.reviews().test(Optional.of(review)));
+  }
+
   /** Returns everything noted, one review or action to a line. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();

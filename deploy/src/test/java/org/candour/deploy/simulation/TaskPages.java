@@ -1,5 +1,7 @@
 package org.candour.deploy.simulation;
 
+import org.candour.application.common.command.DelayCommand;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.tasks.Task;
 
@@ -29,6 +31,7 @@ final class TaskPages {
       case PREPARE_REPORT, CHANGE_REPORT -> new ReportWork(visit).prepare();
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();
       case ANSWER_CHALLENGE -> new ChallengeWork(visit).answer();
+      case REVIEW_DELAY -> endDelay(visit);
       case RELEASE -> new PublicationWork(visit).advance();
       case ANSWER_REQUEST -> throw new AssertionError("No written requests are sent.");
       case COMMENT -> new DocumentWork(visit).comment();
@@ -36,5 +39,19 @@ final class TaskPages {
       case WRITE_SECTION ->
           throw new AssertionError("Only a report on a period has requested sections.");
     };
+  }
+
+  private static String endDelay(Visit visit) {
+    DelayCommand end =
+        new DelayCommand.EndDelay(
+            visit.task().review(), LondonTime.dayOf(visit.view().assessment().about()));
+    Attempts.submit(
+        options ->
+            visit
+                .world()
+                .casework()
+                .cases()
+                .execute(visit.user(), visit.view().reference(), end, options));
+    return "delay ended";
   }
 }

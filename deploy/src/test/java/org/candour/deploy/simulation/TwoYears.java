@@ -35,7 +35,9 @@ final class TwoYears {
           "Comparison paper",
           "Comparison spreadsheet",
           "Annual report",
-          "Sent report");
+          "Sent report",
+          "Medians",
+          "Themes");
 
   private final World world;
   private final Simulation simulation;
@@ -62,6 +64,7 @@ final class TwoYears {
     planReferrals();
     planImports();
     planYearEnd();
+    List.of(5, 11, 13, 23).forEach(month -> on(month(month), this::recordFindingsAndCosts));
     on(month(8), this::eraseEnded);
     on(month(23), this::passOneOn);
     on(month(22), this::eraseEnded);
@@ -155,6 +158,13 @@ final class TwoYears {
           checks.sendReports();
           on(month(15), () -> imports.backdate(misdated, 10));
         });
+  }
+
+  private void recordFindingsAndCosts() {
+    world.tally().cases().stream()
+        .filter(
+            reference -> world.tally().review(reference).isFull() && !erased.contains(reference))
+        .forEach(reference -> new FindingsAndCosts(world, reference).record());
   }
 
   private void passOneOn() {

@@ -77,7 +77,7 @@ class BusinessManagerIT extends AbstractUserStory {
     ReceivedEmail yours = mailTo("grace-adeyemi", reference);
     assertFalse(yours.has("Hawthorn"), yours.text());
     grace.opens(yours.link("/work")); // an email about several tasks links to the home page
-    grace.follows("Child Hawthorn");
+    grace.followsTo("/cases/" + reference);
     grace.follows("Record whether the threshold is met");
     grace.chooses("strategy-meeting");
     grace.presses("Record");
@@ -231,7 +231,6 @@ class BusinessManagerIT extends AbstractUserStory {
   private void theScrutineerAgrees(BrowserUser imran) {
     imran.choose(aCase, "scrutineer", "endorse");
     imran.answer("option", "agrees");
-    imran.press("Continue");
     imran.press("Record");
     imran.assertShows("Your changes have been recorded");
   }

@@ -131,7 +131,10 @@ final class StoryUser {
 
   /** Opens the first item on the work list, or the first item for this case. */
   void takesUpWhatIsDue(String reference) {
-    String task = "#tasks a[href*='/cases/" + reference + "']";
+    String task =
+        "#tasks a[href*='/cases/"
+            + reference
+            + "']:not([href$='/access']):not(:has-text('Chase '))";
     if (page.locator(task).count() == 0) {
       followsTo("whose=mine&due=all");
     }
@@ -171,12 +174,9 @@ final class StoryUser {
     visitor.date(field, day);
   }
 
-  /** Chooses one of a step's outcomes, on whichever page asks for it. */
+  /** Chooses one of a step's outcomes. */
   void chooses(String option) {
     answers("option", option);
-    if (page.locator("input[name='seen']").count() == 0) {
-      presses("Continue");
-    }
   }
 
   void uploads(String field, FilePayload... files) {

@@ -35,7 +35,7 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
               changeAction.agency(),
               changeAction.person(),
               changeAction.by(),
-              Map.of("reason", new Value.Text(changeAction.reason()))));
+              Map.of(ActionChanged.REASON, new Value.Text(changeAction.reason()))));
     }
     if (command instanceof ActionCommand.RemindActions remindActions) {
       return List.of(new ActionsReminded(remindActions.actions()));

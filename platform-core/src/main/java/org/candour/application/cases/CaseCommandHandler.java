@@ -11,6 +11,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
@@ -307,6 +308,9 @@ public record CaseCommandHandler(CommandContext context) {
 
   private List<JournalEvent> toEvents(
       CaseRow row, PartnershipData.StoredJournal journal, CaseCommand command) {
+    if (command instanceof DelayCommand delayCommand) {
+      return List.of(DelayEventMapper.eventFor(delayCommand));
+    }
     if (command instanceof ReviewCommand reviewCommand) {
       return new ReviewEventMapper(context, journal).eventsFor(reviewCommand);
     }
@@ -317,7 +321,7 @@ public record CaseCommandHandler(CommandContext context) {
       return new ActionEventMapper(context, journal).eventsFor(actionCommand);
     }
     if (command instanceof ProgressCommand progressCommand) {
-      return List.of(new ProgressEventMapper(context, row).eventFor(progressCommand));
+      return new ProgressEventMapper(context, row).eventsFor(progressCommand);
     }
     if (command instanceof DecisionCommand decisionCommand) {
       return List.of(DecisionEventMapper.eventFor(decisionCommand));

@@ -4,10 +4,8 @@ import java.util.List;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.meetings.agenda.AgendaRaiser;
 import org.candour.application.messaging.mail.AssignmentNotifier;
-import org.candour.application.messaging.mail.CommentNotifier;
 import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
-import org.candour.application.messaging.mail.ReportNotifier;
 import org.candour.application.messaging.mail.ReturnNotifier;
 import org.candour.application.messaging.webhooks.WebhookEnqueuer;
 import org.candour.engine.assessment.CaseFile;
@@ -23,9 +21,6 @@ final class CaseListeners {
           new ConfirmationProjector(),
           new LearningProjector(),
           new ReferralMatchProjector(),
-          (context, update) ->
-              CommentNotifier.enqueue(
-                  context, update.caseId(), update.appended(), update.journal(), update.after()),
           CaseListeners::enqueueMail,
           (context, update) ->
               ReturnNotifier.enqueue(
@@ -44,8 +39,6 @@ final class CaseListeners {
               new AgendaRaiser(context)
                   .listHandovers(
                       update.caseId(), update.after(), update.journal(), update.appended()),
-          (context, update) ->
-              ReportNotifier.enqueue(context, update.caseId(), update.appended(), update.journal()),
           CaseListeners::enqueueWebhooks);
 
   private CaseListeners() {}

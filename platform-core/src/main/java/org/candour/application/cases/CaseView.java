@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.EntryFlag;
@@ -25,6 +26,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.DelayHistory;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
@@ -38,6 +40,8 @@ import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.tasks.NoticeBatch;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.validation.Journal;
@@ -160,6 +164,19 @@ public record CaseView(
     return permissions.tasks();
   }
 
+  /** Returns the ids of the viewer's own notices that are sent together with this step. */
+  public List<String> noticesWith(String review, String step) {
+    List<Task> own = tasks().stream().filter(VisibleTask::own).map(VisibleTask::task).toList();
+    return assessment.review(review).stream()
+        .flatMap(
+            status ->
+                own.stream()
+                    .filter(task -> task.step().equals(step))
+                    .flatMap(task -> new NoticeBatch(status, own).with(task).stream()))
+        .map(Task::step)
+        .toList();
+  }
+
   public List<VisibleChallenge> challenges() {
     return permissions.challenges();
   }
@@ -179,6 +196,19 @@ public record CaseView(
    */
   public Optional<NationalDeadline> nationalDeadline(ReviewStatus review) {
     return NationalDeadline.of(review, assessment);
+  }
+
+  /** Whether the reader may record, change or end a delay of the review. */
+  public boolean canDelay(ReviewStatus review) {
+    return caller.inBusinessUnit() && review.canBeDelayed();
+  }
+
+  /** Returns the reason for a review's latest delay, unless it is erased or withheld. */
+  public Optional<String> delayReason(ReviewStatus review) {
+    return DelayHistory.reason(Journal.of(history()), review, assessment.facts().meanings())
+        .map(given -> given.value().open())
+        .filter(Value.Text.class::isInstance)
+        .map(Value::displayText);
   }
 
   /** Whether this person reads no review in full, and so sees only their own part in the case. */

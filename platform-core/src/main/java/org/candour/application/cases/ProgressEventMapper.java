@@ -1,6 +1,9 @@
 package org.candour.application.cases;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -16,7 +19,27 @@ import org.candour.engine.publication.ReleaseStatus;
 
 /** Maps commands that schedule, extend or complete a step to events. */
 record ProgressEventMapper(CommandContext context, CaseRow row) {
-  JournalEvent eventFor(ProgressCommand command) {
+  List<JournalEvent> eventsFor(ProgressCommand command) {
+    if (!(command instanceof ProgressCommand.SendNotices notices)) {
+      return List.of(eventFor(command));
+    }
+    if (notices.emailed().isEmpty() && notices.told().isEmpty()) {
+      throw RollbackException.refused(
+          Reason.input("notices", "Select at least one notice to send or record."));
+    }
+    return Stream.<ProgressCommand>concat(
+            notices.emailed().stream()
+                .map(step -> new ProgressCommand.SendNotice(notices.review(), step)),
+            notices.told().stream()
+                .map(
+                    step ->
+                        new ProgressCommand.DoStep(
+                            notices.review(), step, Optional.empty(), Optional.empty(), Map.of())))
+        .map(this::eventFor)
+        .toList();
+  }
+
+  private JournalEvent eventFor(ProgressCommand command) {
     if (command instanceof ProgressCommand.SendNotice sendNotice) {
       return new NoticeEventMapper(context, row).of(sendNotice);
     }

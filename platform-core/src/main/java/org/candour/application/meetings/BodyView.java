@@ -63,6 +63,12 @@ public record BodyView(
         .toList();
   }
 
+  /** Returns the day by which a duty is or was due; empty if it is up to date. */
+  public Optional<LocalDate> due(String duty) {
+    return RecurringObligation.oldestOutstanding(obligations, duty)
+        .map(owed -> owed.expected().by());
+  }
+
   public Optional<RecurringDuty> duty(String id) {
     return duties.stream().filter(duty -> duty.id().equals(id)).findFirst();
   }

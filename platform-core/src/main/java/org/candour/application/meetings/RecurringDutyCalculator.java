@@ -118,7 +118,7 @@ public record RecurringDutyCalculator(
   private List<RecurringObligation> dutyStatuses(
       Framework framework, String body, DutyHistory history) {
     List<String> dutyIds = duties(framework, body).map(RecurringDuty::id).toList();
-    return Engine.duties(framework, history, today(), data.calendar()).stream()
+    return Engine.duties(data.history(), history, today(), data.calendar()).stream()
         .filter(recurring -> dutyIds.contains(recurring.id()))
         .toList();
   }
@@ -270,8 +270,10 @@ public record RecurringDutyCalculator(
         programme(body, history).stream()
             .flatMap(
                 recurring -> row(recurring, MEETING, state(recurring, body, history)).stream());
+    List<RecurringObligation> statuses = dutyStatuses(framework, body, history);
     Stream<DueRow> duties =
-        dutyStatuses(framework, body, history).stream()
+        duties(framework, body)
+            .flatMap(duty -> RecurringObligation.oldestOutstanding(statuses, duty.id()).stream())
             .flatMap(
                 recurring ->
                     row(
@@ -311,7 +313,7 @@ public record RecurringDutyCalculator(
   }
 
   private static Optional<DueRow> row(RecurringObligation recurring, String step, String state) {
-    if (!recurring.expected().open()) {
+    if (!recurring.outstanding()) {
       return Optional.empty();
     }
     Instant before = LondonTime.endOf(recurring.expected().by()).truncatedTo(ChronoUnit.MICROS);

@@ -13,6 +13,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
@@ -94,13 +95,15 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * Returns the inherited changes in each upcoming version that the user wrote, submitted or
    * approved.
    */
-  public List<InheritedChanges> toLookAt(TenantUser user) {
-    if (!queries.read(user, VersionService::mayHaveInheritedChanges).orElse(false)) {
+  public static List<InheritedChanges> toLookAt(RequestContext request, ReferenceDataCache cache) {
+    if (!mayHaveInheritedChanges(request)) {
       return List.of();
     }
-    UpcomingVersions ahead = ahead(user);
+    UpcomingVersions ahead =
+        new UpcomingVersions(
+            VersionQueries.of(DraftQueries.of(request, cache)).all(), cache.texts());
     return ahead.all().stream()
-        .filter(versionView -> versionView.people().contains(user.person()))
+        .filter(versionView -> versionView.people().contains(request.person()))
         .flatMap(versionView -> ahead.inheritedChanges(versionView).stream())
         .toList();
   }
@@ -109,7 +112,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * A cheap check that avoids loading the texts, since most partnerships have never withdrawn a
    * version.
    */
-  public static boolean mayHaveInheritedChanges(RequestContext request) {
+  private static boolean mayHaveInheritedChanges(RequestContext request) {
     FrameworkHistory history = request.data().history();
     return !history.withdrawn().isEmpty()
         && history.versions().stream()

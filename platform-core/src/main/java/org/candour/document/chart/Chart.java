@@ -3,6 +3,8 @@ package org.candour.document.chart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.candour.document.pdf.Passage;
 
 /**
@@ -56,19 +58,27 @@ public record Chart(
                 + "</div>");
   }
 
-  /** Returns the headline, picture, note and table for a PDF or Word paper. */
+  /** Returns the headline, the picture or else the table, and the note, for a PDF or Word paper. */
   public List<Passage> toPassages() {
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Words(headline + "."));
-    Optional<Passage> bars = toBars();
-    bars.or(this::toPicture).ifPresent(passages::add);
+    toBars()
+        .or(this::toPicture)
+        .or(
+            () ->
+                rows.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Passage.Table(topic, columns, rows)))
+        .ifPresent(passages::add);
     if (!note.isEmpty()) {
       passages.add(new Passage.Note(note));
     }
-    if (!rows.isEmpty() && (bars.isEmpty() || columns.size() > 2)) {
-      passages.add(new Passage.Table(topic, columns, rows));
-    }
     return passages;
+  }
+
+  /** Returns a copy that a paper prints as its table. */
+  public Chart withoutPlot() {
+    return new Chart(topic, headline, Optional.empty(), columns, rows, note);
   }
 
   /** Returns a chart of one count for each row as text and plain bars, which Word can edit. */
@@ -104,7 +114,19 @@ public record Chart(
     return plot.map(
         shown ->
             new Passage.Picture(
-                ChartPictureWriter.write(layOut(shown, false), shown.legend(), description())));
+                ChartPictureWriter.write(layOut(shown, false), shown.legend(), numbersAsText())));
+  }
+
+  /** No table follows a picture in a paper, so its text alternative has the numbers. */
+  private String numbersAsText() {
+    StringBuilder text = new StringBuilder(topic + ". " + headline + ".");
+    for (List<String> row : rows) {
+      text.append(
+          IntStream.range(1, Math.min(row.size(), columns.size()))
+              .mapToObj(column -> columns.get(column) + " " + row.get(column))
+              .collect(Collectors.joining(", ", " " + row.get(0) + ": ", ".")));
+    }
+    return text.toString();
   }
 
   private String description() {

@@ -42,14 +42,24 @@ public record Booklet(
   }
 
   /**
-   * One part, which starts on a new page.
+   * One part, which starts on a new page unless the one before it runs on.
    *
    * @param group its heading in the contents; empty for none
    * @param from its author and date
    * @param pages its fixed page count, which keeps later page numbers stable; 0 means as many as
    *     needed
+   * @param runsOn whether the next part, which must also be text, starts on its page
    */
-  public record Part(String group, String title, String from, Body body, int pages) {}
+  public record Part(
+      String group, String title, String from, Body body, int pages, boolean runsOn) {
+    public Part(String group, String title, String from, Body body, int pages) {
+      this(group, title, from, body, pages, false);
+    }
+
+    public Part runningOn(boolean sharesPage) {
+      return new Part(group, title, from, body, pages, sharesPage);
+    }
+  }
 
   /** The content of a part. */
   public sealed interface Body {
@@ -125,6 +135,7 @@ public record Booklet(
   /** The reason that a file cannot be printed. */
   public enum UnprintableReason {
     KIND("Files of this kind are not printed."),
+    TRANSCRIBED("Its answers are printed as the agency’s return."),
     LOCKED("It asks for a password."),
     DAMAGED("It is damaged."),
     LONG("It has too many pages."),

@@ -52,6 +52,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       .entries + p, .entries + .entries { margin-top: 3mm }
       a { color: black; text-decoration: none }
       .sheet, .contents { page-break-before: always }
+      .short { min-height: 40mm; margin-bottom: 5mm; border-bottom: 0.5pt solid #999 }
       .lying { page: lying }
       .sheet p { font-size: 9pt; margin: 0 }
       .sheet h2 { font-size: 11pt; margin: 0 }

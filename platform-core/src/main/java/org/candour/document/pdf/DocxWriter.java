@@ -58,7 +58,9 @@ public final class DocxWriter {
           "word/styles.xml",
           "report/styles.xml",
           "word/footer.xml",
-          "report/footer.xml");
+          "report/footer.xml",
+          "word/header.xml",
+          "report/header.xml");
 
   /** The width between the margins, in twentieths of a point. */
   private static final int TEXT_WIDTH = 9638;

@@ -41,6 +41,56 @@ public sealed interface Passage {
   /** A paragraph whose first words are bold. Any space or comma between them is in {@code rest}. */
   record RunIn(String bold, String rest) implements Passage {}
 
+  /** The finding that opens a paper, in bold, and a line that qualifies it, which may be empty. */
+  record Verdict(String text, String detail) implements Passage {}
+
+  /** Small print below a rule, at the end of a paper. */
+  record ClosingNote(RunIn text) implements Passage {}
+
+  /** A list that is numbered from 1. */
+  record Numbered(List<RunIn> items) implements Passage {
+    public Numbered {
+      items = List.copyOf(items);
+    }
+
+    public Items plain() {
+      return new Items(
+          IntStream.range(0, items.size())
+              .mapToObj(
+                  i ->
+                      new Items.Item(
+                          (i + 1) + ".", items.get(i).bold() + items.get(i).rest(), List.of()))
+              .toList());
+    }
+  }
+
+  /** Work under shaded headings, in four columns: what it is, its owner, a date and its status. */
+  record StatusTable(String name, List<String> heads, List<Group> groups) implements Passage {
+    static final List<Integer> PERCENT_WIDTHS = List.of(30, 18, 14, 38);
+
+    public StatusTable {
+      heads = List.copyOf(heads);
+      groups = List.copyOf(groups);
+    }
+
+    public record Group(String heading, List<Row> rows) {}
+
+    /** One piece of work, whose status is red if it is {@code urgent}. */
+    public record Row(
+        String title,
+        String source,
+        String owner,
+        String date,
+        String status,
+        String reason,
+        boolean urgent) {
+      public List<String> cells() {
+        return List.of(
+            (title + "\n" + source).strip(), owner, date, (status + "\n" + reason).strip());
+      }
+    }
+  }
+
   /** A row of headline figures. */
   record KeyFigures(List<Figure> figures) implements Passage {
     public KeyFigures {

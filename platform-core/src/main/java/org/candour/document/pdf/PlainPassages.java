@@ -28,6 +28,26 @@ public final class PlainPassages {
     if (passage instanceof Passage.RunIn runIn) {
       return words(runIn.bold() + runIn.rest());
     }
+    if (passage instanceof Passage.Verdict verdict) {
+      return Stream.concat(words(verdict.text()), words(verdict.detail()));
+    }
+    if (passage instanceof Passage.ClosingNote note) {
+      return of(note.text());
+    }
+    if (passage instanceof Passage.Numbered list) {
+      return Stream.of(list.plain());
+    }
+    if (passage instanceof Passage.StatusTable table) {
+      return table.groups().stream()
+          .flatMap(
+              group ->
+                  Stream.of(
+                      new Passage.Subheading(group.heading()),
+                      new Passage.Table(
+                          group.heading(),
+                          table.heads(),
+                          group.rows().stream().map(Passage.StatusTable.Row::cells).toList())));
+    }
     if (passage instanceof Passage.KeyFigures key) {
       return key.figures().stream()
           .flatMap(figure -> words(figure.value() + " " + figure.caption()));

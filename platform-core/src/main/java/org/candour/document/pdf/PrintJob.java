@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,9 @@ final class PrintJob {
   private final PdfAssembler pdf;
   private boolean hasAttachedPages;
 
+  /** The HTML of the short parts that head the next page. */
+  private final StringBuilder carried = new StringBuilder();
+
   PrintJob(BookletHtmlBuilder markup, Typeface.Fonts fonts, OutputStream out) throws IOException {
     this.markup = markup;
     this.fonts = fonts;
@@ -82,11 +86,16 @@ final class PrintJob {
                   progress.accept(
                       new Progress(places.size(), (int) (100 * (before + share * cost) / total))));
       places.add(place);
-      if (place.pages() > 0) {
-        bookmarks.add(new Bookmark(part.title(), pdf.destination(place.first() - 1)));
-      }
+
       spent += cost;
       progress.accept(new Progress(places.size(), (int) (100 * spent / total)));
+    }
+    for (int i = 0; i < places.size(); i++) {
+      if (places.get(i).pages() > 0) {
+        bookmarks.add(
+            new Bookmark(
+                booklet.parts().get(i).title(), pdf.destination(places.get(i).first() - 1)));
+      }
     }
     int frontPages = printFront(booklet, places);
     pdf.finish(booklet.number(), bookmarks);
@@ -144,7 +153,12 @@ final class PrintJob {
     } else {
       List<Passage> passages =
           part.body() instanceof Body.Written written ? written.passages() : List.of();
-      marks = printText(markup.opening(part), new TextFlow("h3", passages), false, progress);
+      if (part.runsOn()) {
+        return carry(part, passages);
+      }
+      marks =
+          printText(carried + markup.opening(part), new TextFlow("h3", passages), false, progress);
+      carried.setLength(0);
     }
     int blank = padding(part.pages(), pdf.pageCount() - pagesBefore, part.title());
     for (; blank > 0; blank -= BLANK_PAGES_PER_SEGMENT) {
@@ -162,6 +176,18 @@ final class PrintJob {
         Optional.empty(),
         remarks,
         List.copyOf(notes));
+  }
+
+  /** A short part has room for the notice that replaces it in a copy from which it is withheld. */
+  private Place carry(Part part, List<Passage> passages) {
+    TextFlow text = new TextFlow("h3", passages);
+    carried
+        .append("<div class=\"short\">")
+        .append(markup.opening(part))
+        .append(text.htmlWithoutIds())
+        .append("</div>");
+    int page = pdf.pageCount() + 1;
+    return new Place(page, 1, Collections.nCopies(text.size(), page), Optional.empty());
   }
 
   private static Place unprinted(UnprintableReason why) {

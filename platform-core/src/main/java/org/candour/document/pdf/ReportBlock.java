@@ -83,12 +83,7 @@ public record ReportBlock(
     }
     Passage passage = passages.get(index);
     Passage next = passages.get(index + 1);
-    if (passage instanceof Passage.Note
-        && index > 0
-        && passages.get(index - 1) instanceof Passage.Picture) {
-      // With its table too, a chart could leave half of the page before it empty.
-      return false;
-    }
+
     boolean caption =
         passage instanceof Passage.Words
             || passage instanceof Passage.RunIn

@@ -14,7 +14,8 @@ import java.util.function.IntFunction;
 
 /** The HTML from which a paper in the {@link ReportStyle} is laid out. */
 final class ReportHtml {
-  private static final String STYLES = readStyles();
+  private static final String STYLES = readStyles("/pdf/report.css");
+  private static final String BRIEFING = readStyles("/pdf/briefing.css");
 
   /** A chapter with less layout cost than this fills about a third of a page at most. */
   private static final int SHORT_CHAPTER = 2_500;
@@ -40,11 +41,14 @@ final class ReportHtml {
     html.out.append(markup.warning(paper.passages(), "it"));
     html.body();
     return markup.document(
-        STYLES.replace("{footer}", markup.cssString(style.footer())), html.out + "</div>");
+        (style.isBriefing() ? STYLES + BRIEFING : STYLES)
+            .replace("{header}", markup.cssString(style.header()))
+            .replace("{footer}", markup.cssString(style.footer())),
+        html.out + "</div>");
   }
 
-  private static String readStyles() {
-    try (InputStream in = ReportHtml.class.getResourceAsStream("/pdf/report.css")) {
+  private static String readStyles(String path) {
+    try (InputStream in = ReportHtml.class.getResourceAsStream(path)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -74,6 +78,10 @@ final class ReportHtml {
   }
 
   private void masthead(GeneratedPaper paper, ReportStyle style) {
+    if (style.isBriefing()) {
+      text("h1", "", paper.title());
+      return;
+    }
     out.append("<div class=\"masthead\">");
     paper.letterhead().ifPresent(this::owner);
     text("h1", "", paper.title());
@@ -156,9 +164,17 @@ final class ReportHtml {
     if (passage instanceof Passage.Contents) {
       contents(heading);
     } else if (passage instanceof Passage.RunIn runIn) {
-      out.append("<p>");
-      text("b", "", runIn.bold());
-      out.append(escape(runIn.rest())).append("</p>");
+      runIn("p", runIn);
+    } else if (passage instanceof Passage.Verdict verdict) {
+      runIn("p", new Passage.RunIn(verdict.text(), ("\n" + verdict.detail()).stripTrailing()));
+    } else if (passage instanceof Passage.ClosingNote note) {
+      runIn("p", note.text());
+    } else if (passage instanceof Passage.Numbered list) {
+      out.append("<ol>");
+      list.items().forEach(item -> runIn("li", item));
+      out.append("</ol>");
+    } else if (passage instanceof Passage.StatusTable table) {
+      statusTable(table);
     } else if (passage instanceof Passage.Answer answer) {
       text(heading, " class=\"minor\"", answer.question());
       text("p", "", answer.text());
@@ -187,6 +203,43 @@ final class ReportHtml {
     } else {
       PlainPassages.texts(passage).forEach(words -> text("p", "", words));
     }
+  }
+
+  private void runIn(String name, Passage.RunIn runIn) {
+    out.append('<').append(name).append('>');
+    text("b", "", runIn.bold());
+    out.append(escape(runIn.rest())).append("</").append(name).append('>');
+  }
+
+  private void statusTable(Passage.StatusTable table) {
+    out.append("<table class=\"data\"><thead><tr>");
+    for (int i = 0; i < table.heads().size(); i++) {
+      element(
+          "th",
+          " scope=\"col\"" + TextFlow.width(Passage.StatusTable.PERCENT_WIDTHS.get(i)),
+          table.heads().get(i));
+    }
+    out.append("</tr></thead><tbody>");
+    for (Passage.StatusTable.Group group : table.groups()) {
+      out.append("<tr class=\"group\">");
+      element("th", " scope=\"row\" colspan=\"4\"", group.heading());
+      out.append("</tr>");
+      group.rows().forEach(this::statusRow);
+    }
+    out.append("</tbody></table>");
+  }
+
+  private void statusRow(Passage.StatusTable.Row row) {
+    out.append("<tr").append(TextFlow.breaking(row.cells())).append("><th scope=\"row\">");
+    text("p", "", row.title());
+    text("p", " class=\"source\"", row.source());
+    out.append("</th>");
+    element("td", "", row.owner());
+    element("td", "", row.date());
+    out.append("<td>");
+    text("p", row.urgent() ? " class=\"urgent\"" : " class=\"changed\"", row.status());
+    text("p", "", row.reason());
+    out.append("</td></tr>");
   }
 
   private void panelTitle(Passage.Panel panel, String heading) {

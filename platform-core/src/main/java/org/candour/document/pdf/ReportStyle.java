@@ -18,8 +18,24 @@ import java.util.Optional;
  * @param subtitle follows the title, such as the period covered; may be empty
  * @param footer shown beside the number of each page
  * @param cover without one, the title heads the first page and chapters run on
+ * @param header shown beside the marking on each page of a briefing; otherwise empty
  */
-public record ReportStyle(String subtitle, String footer, Optional<Cover> cover) {
+public record ReportStyle(String subtitle, String footer, Optional<Cover> cover, String header) {
+  public ReportStyle(String subtitle, String footer, Optional<Cover> cover) {
+    this(subtitle, footer, cover, "");
+  }
+
+  /**
+   * A short paper for a meeting, with a plain title and smaller type. Its charts emphasise what
+   * went well, and draw the other bars in red.
+   */
+  public static ReportStyle briefing(String header, String footer) {
+    return new ReportStyle("", footer, Optional.empty(), header);
+  }
+
+  public boolean isBriefing() {
+    return !header.isEmpty();
+  }
 
   /**
    * What a cover shows besides the letterhead's name and logo, the title and the subtitle.

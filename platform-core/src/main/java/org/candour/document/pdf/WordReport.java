@@ -86,6 +86,12 @@ public final class WordReport {
     return ColumnWidths.inReport(table).stream().map(percent -> width * percent / 100).toList();
   }
 
+  public List<Integer> statusWidths() {
+    return Passage.StatusTable.PERCENT_WIDTHS.stream()
+        .map(percent -> TEXT_WIDTH * percent / 100)
+        .toList();
+  }
+
   public List<Integer> equalWidths(int columns) {
     return Collections.nCopies(columns, TEXT_WIDTH / columns);
   }

@@ -54,6 +54,8 @@ public final class GuessedMeanings {
           guess(
               Meaning.PROCEEDINGS,
               "parallel-.*|(.*-)?proceedings|(police|criminal)-investigation|inquest|family-court"),
+          guess(Meaning.DELAYED, "sar-delayed"),
+          guess(Meaning.DELAY_REASON, "delay-reasons"),
           guess(Meaning.REFERENCE, ".*nhs-number"),
           guess(Meaning.SCHOOL, "(.*-)?(school|nursery|college)(-name)?"),
           guess(Meaning.ADDRESS, "(?!web-|email-).*(address|postcode)"),

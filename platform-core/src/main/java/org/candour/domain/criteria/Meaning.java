@@ -23,6 +23,8 @@ public enum Meaning {
   ACCOUNT("account of what happened", Shape.TEXT),
   PRESENT_SAFETY("how people are being kept safe", Shape.ANY),
   PROCEEDINGS("parallel proceedings", Shape.ANY),
+  DELAYED("whether the review is delayed", Shape.YES_OR_NO),
+  DELAY_REASON("reasons for the delay", Shape.TEXT),
   INVOLVEMENT("involvement of the agency", Shape.TEXT),
   REASONS("reasons for the decision", Shape.TEXT),
   RECOMMENDATIONS("recommendations of the review", Shape.TEXT),
@@ -108,7 +110,7 @@ public enum Meaning {
 
   /** Whether a further subject shares the first one's answer until they are given their own. */
   public boolean isShared() {
-    return this == INCIDENT_DATE || this == OTHER_AREA || this == OTHER;
+    return this == INCIDENT_DATE || this == OTHER_AREA || this == DELAYED || this == OTHER;
   }
 
   /** Whether only a fact of the case can have it, because it is read from the case's facts. */
@@ -117,6 +119,7 @@ public enum Meaning {
         || describesSubject()
         || this == SUBJECT_ETHNICITY
         || this == SUBJECT_DISABILITY
+        || this == DELAYED
         || this == INCIDENT_DATE;
   }
 

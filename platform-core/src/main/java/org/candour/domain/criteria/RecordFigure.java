@@ -11,6 +11,7 @@ public enum RecordFigure {
   BUDGET("budget", "the review’s budget", Unit.PENCE),
   SPENT("spent", "the review’s total cost", Unit.PENCE),
   CANDIDATES("candidates", "the number of candidates to lead the review", Unit.COUNT),
+  OPEN_DELAYS("open delays", "the number of open delays", Unit.COUNT),
   OPEN_ACTIONS("open actions", "the number of open actions", Unit.COUNT);
 
   /** What a figure measures. Only figures of one unit can be compared. */

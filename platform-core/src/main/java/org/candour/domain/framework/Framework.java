@@ -353,7 +353,21 @@ public record Framework(
 
   /** Returns the audits and courses that are run as cases, not as matters. */
   public List<ReviewType> assuranceTypes() {
-    return caseTypes().stream().filter(ReviewType::isAssurance).toList();
+    return offeredCaseTypes().stream().filter(ReviewType::isAssurance).toList();
+  }
+
+  /**
+   * Leaves out an audit or course that is also a matter. Its case type remains for existing cases
+   * and released clients.
+   */
+  public List<ReviewType> offeredCaseTypes() {
+    return caseTypes().stream()
+        .filter(
+            type ->
+                !type.isAssurance()
+                    || matterTypes().stream()
+                        .noneMatch(matter -> matter.concept().equals(type.concept())))
+        .toList();
   }
 
   /** Returns the types of matter. */

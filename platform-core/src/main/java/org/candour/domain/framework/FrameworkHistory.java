@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.learning.Themes;
+import org.candour.domain.pathway.RecurringDuty;
 
 /**
  * All published versions of a partnership's framework. Two take effect on the same day only if the
@@ -160,5 +161,21 @@ public record FrameworkHistory(
         .mapToInt(Framework::version)
         .max()
         .orElse(0);
+  }
+
+  /** Returns the day since which every version up to a day has required a duty as often as now. */
+  public Optional<LocalDate> dutySince(RecurringDuty duty, LocalDate day) {
+    Optional<LocalDate> since = Optional.empty();
+    for (Framework version : versions) {
+      if (version.inForceFrom().isAfter(day)) {
+        break;
+      }
+      RecurringDuty then = version.duties().get(duty.id());
+      since =
+          then == null || !then.frequencies().equals(duty.frequencies())
+              ? Optional.empty()
+              : since.or(() -> Optional.of(version.inForceFrom()));
+    }
+    return since;
   }
 }

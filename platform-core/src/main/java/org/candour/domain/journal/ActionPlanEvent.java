@@ -7,6 +7,7 @@ import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 
 /** An event about the recommendations and actions of a case. */
 public sealed interface ActionPlanEvent extends JournalEvent {
@@ -63,6 +64,9 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     /** The answer key that marks an action from an imported plan, which may already be overdue. */
     public static final String IMPORTED = "from-imported-plan";
 
+    /** The answer key for the owners of an imported action whose agency is empty. */
+    public static final String OWNERS = "owners-in-plan";
+
     public ActionAgreed {
       answers = Map.copyOf(answers);
     }
@@ -74,6 +78,9 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       implements ActionPlanEvent, ActionEvent {
     /** The answer key for the report's text. */
     public static final String TEXT = "what-was-done";
+
+    /** The answer key for the day on which an imported action was done, which may be unknown. */
+    public static final String DONE_ON = "done-before-import";
 
     /** The reported status. */
     public enum Progress {
@@ -87,6 +94,12 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     public ActionReported {
       answers = Map.copyOf(answers);
     }
+
+    /** Returns the day of the work: that of the report, unless it came from an imported plan. */
+    public Optional<LocalDate> doneOn(LocalDate reported) {
+      Value given = answers.get(DONE_ON);
+      return given == null ? Optional.of(reported) : given.open().moment().map(EventTime::day);
+    }
   }
 
   /** An action's agency, assignee or deadline was changed to these values. */
@@ -98,6 +111,9 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       LocalDate by,
       Map<String, Value> answers)
       implements ActionPlanEvent, ActionEvent {
+    /** The answer key for the reason. */
+    public static final String REASON = "reason";
+
     public ActionChanged {
       answers = Map.copyOf(answers);
     }

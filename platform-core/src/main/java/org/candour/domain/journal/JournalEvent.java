@@ -23,6 +23,7 @@ public sealed interface JournalEvent
         BusinessEvent,
         CalendarEvent,
         CaseLinkEvent,
+        DelayEvent,
         CaseMigrationEvent,
         CommentEvent,
         CommissionEvent,

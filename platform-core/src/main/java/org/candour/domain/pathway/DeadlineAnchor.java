@@ -26,6 +26,9 @@ public sealed interface DeadlineAnchor {
   /** The request for a return, which has a date of its own for each agency that owes the step. */
   record Request(String step, String name) implements DeadlineAnchor {}
 
+  /** The start of the review's latest delay. */
+  record DelayStart(String name) implements DeadlineAnchor {}
+
   /** The planned date of a step. */
   record StepPlanned(String step, String name) implements DeadlineAnchor {}
 

@@ -104,7 +104,9 @@ public record PeriodReportTemplate(
     EARLIER_ACTIONS("earlier actions"),
     ATTENDANCE("attendance"),
     TRAINING("training"),
-    AUDITS("audits");
+    AUDITS("audits"),
+    /** The board paper as it stands today, for the group that sends the report. */
+    BOARD_PAPER("board paper");
 
     private final String keyword;
 

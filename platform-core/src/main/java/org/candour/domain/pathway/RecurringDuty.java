@@ -33,4 +33,8 @@ public record RecurringDuty(
   public String taskName() {
     return TaskNames.of(name);
   }
+
+  public String frequencyText() {
+    return String.join("; ", frequencies.stream().map(Frequency::displayText).toList());
+  }
 }

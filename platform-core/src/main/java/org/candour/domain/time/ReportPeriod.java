@@ -7,11 +7,20 @@ import java.time.format.TextStyle;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A year or quarter that a report covers. It always consists of whole months. */
-public record ReportPeriod(YearMonth start, int months) {
+/** A year or quarter that a report covers. Only {@link #yearTo} starts within a month. */
+public record ReportPeriod(LocalDate first, LocalDate last, int months) {
 
   public static final int YEAR = 12;
   public static final int QUARTER = 3;
+
+  public ReportPeriod(YearMonth start, int months) {
+    this(start.atDay(1), start.plusMonths(months - 1L).atEndOfMonth(), months);
+  }
+
+  /** Returns the 12 months that end on a day. */
+  public static ReportPeriod yearTo(LocalDate last) {
+    return new ReportPeriod(last.minusYears(1).plusDays(1), last, YEAR);
+  }
 
   /** Returns the period of this length that contains a day. */
   public static ReportPeriod containing(LocalDate day, Month yearBegins, int months) {
@@ -30,15 +39,11 @@ public record ReportPeriod(YearMonth start, int months) {
 
   /** Returns its first month, such as {@code 2026-04}. */
   public String id() {
-    return start.toString();
+    return start().toString();
   }
 
-  public LocalDate first() {
-    return start.atDay(1);
-  }
-
-  public LocalDate last() {
-    return start.plusMonths(months - 1L).atEndOfMonth();
+  public YearMonth start() {
+    return YearMonth.from(first);
   }
 
   public boolean contains(LocalDate day) {
@@ -50,17 +55,17 @@ public record ReportPeriod(YearMonth start, int months) {
   }
 
   public ReportPeriod previous() {
-    return new ReportPeriod(start.minusMonths(months), months);
+    return new ReportPeriod(start().minusMonths(months), months);
   }
 
   /** Returns a name such as "2026", "2026 to 2027" or "July to September 2026". */
   public String label() {
-    int from = start.getYear();
+    int from = start().getYear();
     int to = last().getYear();
     if (months == YEAR) {
       return from == to ? String.valueOf(from) : from + " to " + to;
     }
-    return name(start.getMonth()) + (from == to ? "" : " " + from) + " to " + monthOf(last());
+    return name(start().getMonth()) + (from == to ? "" : " " + from) + " to " + monthOf(last());
   }
 
   /** Returns a day's month and year, such as "July 2026". */

@@ -197,7 +197,8 @@ record AssessmentFilter(
         review.ended().filter(ended -> outcomes.contains(ended.by().id())),
         List.of(),
         Map.of(),
-        Set.of());
+        Set.of(),
+        reader.handlesContacts() ? review.delays() : List.of());
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {

@@ -52,6 +52,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -178,6 +179,9 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(DecisionEvent.DisagreementRaised.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(DecisionEvent.DisagreementSettled.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(DecisionEvent.EndorsementGiven.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
+    row(DelayEvent.DelayEnded.class, REVIEW, NO_TEXT, ORIGINAL);
+    row(DelayEvent.DelayReviewed.class, REVIEW, SHARED, ORIGINAL);
+    row(DelayEvent.DelayStarted.class, REVIEW, SHARED, ORIGINAL);
     row(DisclosureEvent.MatchesConfirmed.class, CONFIRMATION, CONFINED, MAY_QUOTE);
     row(DutyEvent.DutyDone.class, MEETING, SHARED, ORIGINAL);
     row(ErasureEvent.ValuesErased.class, AUDITORS, CONFINED, ORIGINAL);

@@ -171,7 +171,9 @@ public record ActionValidator(
       result.addViolation(
           Reason.input(ActionAgreed.TYPE, "Select one of this review’s types of action."));
     }
-    validateOwner(actionAgreed.agency(), actionAgreed.person());
+    if (!actionAgreed.answers().containsKey(ActionAgreed.OWNERS)) {
+      validateOwner(actionAgreed.agency(), actionAgreed.person());
+    }
     if (!actionAgreed.answers().containsKey(ActionAgreed.IMPORTED)) {
       validateDueDate(actionAgreed.by());
     }
@@ -191,8 +193,16 @@ public record ActionValidator(
               .withRemedy("Change the owner or the due date."));
     }
     requireText(actionChanged, REASON, "Enter a reason for the change.");
-    validateOwner(actionChanged.agency(), actionChanged.person());
-    validateDueDate(actionChanged.by());
+    boolean staysShared =
+        action.sharedBy().isPresent()
+            && actionChanged.agency().isEmpty()
+            && actionChanged.person().isEmpty();
+    if (!staysShared) {
+      validateOwner(actionChanged.agency(), actionChanged.person());
+    }
+    if (!actionChanged.by().equals(action.by())) {
+      validateDueDate(actionChanged.by());
+    }
   }
 
   private void validateReport(ActionReported actionReported, ActionStatus action) {
@@ -201,8 +211,10 @@ public record ActionValidator(
       result.addViolation(
           Reason.authority(
                   "Progress on this action can only be updated by "
-                      + framework.register().agencyName(action.agency())
-                      + " or the business unit.")
+                      + (action.agency().isEmpty()
+                          ? ""
+                          : action.ownerIn(framework.register()) + " or ")
+                      + "the business unit.")
               .withRemedy("Ask one of them to record it."));
     }
     if (!action.state().isOpen()) {
@@ -220,8 +232,11 @@ public record ActionValidator(
           case CANNOT -> "Enter why the action cannot be completed.";
         });
     if (actionReported.progress() == ActionReported.Progress.DONE
-        && proposal.happened().day().isAfter(action.by())) {
-      result.flagLate("It was due on " + LondonTime.format(action.by()) + ".");
+        && actionReported
+            .doneOn(proposal.happened().day())
+            .filter(action.dates()::isOverdue)
+            .isPresent()) {
+      result.flagLate("It was due on " + LondonTime.format(action.dates().binding()) + ".");
     }
   }
 

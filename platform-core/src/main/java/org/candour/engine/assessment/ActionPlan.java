@@ -14,6 +14,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus.State;
 import org.candour.engine.assessment.ActionStatus.Update;
 import org.candour.engine.validation.KnownEntry;
@@ -110,7 +111,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
 
   private static ActionStatus after(ActionStatus before, KnownEntry known, JournalEvent event) {
     if (event instanceof ActionChanged actionChanged) {
-      return before.changed(actionChanged);
+      // The day of recording, so that backdating a change cannot undo a missed date.
+      return before.changed(actionChanged, LondonTime.dayOf(known.entry().metadata().recorded()));
     }
     if (!(event instanceof ActionReported || event instanceof ActionAnswered)) {
       return before;
@@ -131,7 +133,12 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     if (!actionAnswered.accepted()) {
       return State.UNDER_WAY;
     }
-    return before == State.CANNOT ? State.GIVEN_UP : State.ACCEPTED;
+    // A sign-off completes nothing once the report that it answered has been withdrawn.
+    return switch (before) {
+      case CANNOT -> State.GIVEN_UP;
+      case DONE -> State.ACCEPTED;
+      default -> before;
+    };
   }
 
   public Optional<ActionStatus> action(String id) {

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.body.Register;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -12,12 +13,16 @@ import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.DueDates;
 import org.candour.domain.time.EventTime;
 
 /**
  * The current status of an action.
  *
  * @param sequence the sequence number of the entry that agreed it
+ * @param agency its owner; empty for an imported action whose owner is not one agency
+ * @param movedBecause the reason given when its due date was last changed
+ * @param sharedBy the owners as an imported plan gave them, until one agency takes the action
  * @param description the description of the action
  * @param agreed when it was agreed
  * @param updates the progress reports and responses since then, in order
@@ -32,7 +37,9 @@ public record ActionStatus(
     Optional<String> recommendation,
     String agency,
     Optional<PersonId> person,
-    LocalDate by,
+    DueDates dates,
+    Optional<Value> movedBecause,
+    Optional<Value> sharedBy,
     Value description,
     EventTime agreed,
     State state,
@@ -40,6 +47,8 @@ public record ActionStatus(
     ActionImpact impact,
     Optional<String> type,
     Optional<Long> acceptedAt) {
+  public static final String NO_SINGLE_OWNER = "No single owner";
+
   public ActionStatus {
     updates = List.copyOf(updates);
   }
@@ -71,6 +80,11 @@ public record ActionStatus(
       return this == AGREED || this == UNDER_WAY;
     }
 
+    /** Returns whether it counts as still to be done. Its owner alone cannot drop it. */
+    public boolean isOutstanding() {
+      return isOpen() || this == CANNOT;
+    }
+
     /** Returns whether the business unit has to review the report. */
     public boolean waits() {
       return this == DONE || this == CANNOT;
@@ -94,7 +108,9 @@ public record ActionStatus(
         actionAgreed.recommendation(),
         actionAgreed.agency(),
         actionAgreed.person(),
-        actionAgreed.by(),
+        DueDates.of(actionAgreed.by()),
+        Optional.empty(),
+        Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.OWNERS)),
         actionAgreed.answers().getOrDefault(ActionAgreed.TEXT, new Value.NotKnown()),
         agreed,
         State.AGREED,
@@ -119,7 +135,9 @@ public record ActionStatus(
             Optional.empty(),
             agency,
             person,
-            by,
+            dates,
+            movedBecause,
+            sharedBy,
             description,
             agreed,
             state,
@@ -129,7 +147,7 @@ public record ActionStatus(
             acceptedAt);
   }
 
-  ActionStatus changed(ActionChanged actionChanged) {
+  ActionStatus changed(ActionChanged actionChanged, LocalDate on) {
     return new ActionStatus(
         action,
         sequence,
@@ -138,7 +156,11 @@ public record ActionStatus(
         recommendation,
         actionChanged.agency(),
         actionChanged.person(),
-        actionChanged.by(),
+        dates.movedTo(actionChanged.by(), on),
+        actionChanged.by().equals(by())
+            ? movedBecause
+            : Optional.ofNullable(actionChanged.answers().get(ActionChanged.REASON)),
+        sharedBy.filter(owners -> actionChanged.agency().isEmpty()),
         description,
         agreed,
         state,
@@ -159,7 +181,9 @@ public record ActionStatus(
         recommendation,
         agency,
         person,
-        by,
+        dates,
+        movedBecause,
+        sharedBy,
         description,
         agreed,
         update.resultingState(),
@@ -178,7 +202,9 @@ public record ActionStatus(
         recommendation,
         agency,
         person,
-        by,
+        dates,
+        movedBecause,
+        sharedBy,
         description,
         agreed,
         state,
@@ -220,9 +246,18 @@ public record ActionStatus(
         .filter(day -> awaitsCheck());
   }
 
-  /** Returns whether the action is still open after its due date. */
+  /** Returns the name of its agency, or else the owners that its imported plan gave. */
+  public String ownerIn(Register register) {
+    return sharedBy.map(Value::displayText).orElseGet(() -> register.agencyName(agency));
+  }
+
+  /** Returns the date that is now planned. */
+  public LocalDate by() {
+    return dates.current();
+  }
+
   public boolean isOverdue(LocalDate today) {
-    return state.isOpen() && today.isAfter(by);
+    return state.isOutstanding() && dates.isOverdue(today);
   }
 
   /** Returns the final report, unless the action has since been reopened. */

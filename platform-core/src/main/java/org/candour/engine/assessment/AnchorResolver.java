@@ -49,6 +49,12 @@ record AnchorResolver(
     if (anchor instanceof DeadlineAnchor.Request) {
       return request;
     }
+    if (anchor instanceof DeadlineAnchor.DelayStart) {
+      DelayHistory delays = index.delays(review.id());
+      return delays.all().stream()
+          .reduce((earlier, later) -> later)
+          .map(delay -> new Anchored(new OnDate(delay.since()), delays.started()));
+    }
     if (anchor instanceof FactDate fact) {
       return facts
           .of(fact.fact())

@@ -38,6 +38,7 @@ public final class CaseJournalIndex {
   private final Map<String, Long> subjectSequences = new HashMap<>();
   private final Map<String, Long> factSequences = new HashMap<>();
   private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
+  private final Map<String, DelayHistory> delays = new HashMap<>();
   private Optional<String> reference = Optional.empty();
   private Optional<ReviewJournalIndex> caseDuties = Optional.empty();
 
@@ -131,6 +132,20 @@ public final class CaseJournalIndex {
 
   public Facts facts() {
     return asFacts;
+  }
+
+  public DelayHistory delays(String review) {
+    return delays.computeIfAbsent(
+        review,
+        id ->
+            Optional.ofNullable(reviews.get(id))
+                .flatMap(
+                    found ->
+                        frameworks
+                            .version(found.version())
+                            .flatMap(version -> version.pathway(found.type())))
+                .map(type -> new DelayHistory(journal, id, type, asFacts.meanings()))
+                .orElseGet(DelayHistory::new));
   }
 
   DeathHistory deaths() {

@@ -13,10 +13,13 @@ record FigureReader(CaseJournalIndex index, String review) {
       case BUDGET -> commission().costs().budget();
       case SPENT -> Optional.of(commission().costs().total());
       case CANDIDATES -> Optional.of((long) commission().candidates().size());
+      case OPEN_DELAYS ->
+          Optional.of(index.delays(review).all().stream().filter(Delay::isOpen).count());
       case OPEN_ACTIONS ->
           Optional.of(
               index.plan().actions().stream()
-                  .filter(action -> action.review().equals(review) && action.state().isOpen())
+                  .filter(
+                      action -> action.review().equals(review) && action.state().isOutstanding())
                   .count());
     };
   }

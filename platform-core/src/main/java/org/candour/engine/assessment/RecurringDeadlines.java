@@ -82,6 +82,7 @@ record RecurringDeadlines(
             false,
             due.anchorSequence(),
             Optional.empty(),
+            Optional.empty(),
             due.blackoutDays(),
             List.of()),
         Optional.of(on.tooLateFrom()),

@@ -18,9 +18,17 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
 
   /** Returns the ending by the last completed step, or empty if any step is outstanding. */
   public static Optional<ReviewEnding> byLastStep(List<StepStatus> steps) {
-    return steps.stream().allMatch(StepStatus::isDone)
-        ? steps.stream().flatMap(step -> metBy(step).stream()).reduce(ReviewEnding::later)
+    return steps.stream().map(ReviewEnding::beforeWithdrawal).allMatch(StepStatus::isDone)
+        ? steps.stream()
+            .map(ReviewEnding::beforeWithdrawal)
+            .flatMap(step -> metBy(step).stream())
+            .reduce(ReviewEnding::later)
         : Optional.empty();
+  }
+
+  /** Taking a report down changes neither past figures nor how long the record is kept. */
+  private static StepStatus beforeWithdrawal(StepStatus step) {
+    return step.schedule().withdrawn().isPresent() ? step.firstOccurrence() : step;
   }
 
   private static Optional<ReviewEnding> metBy(StepStatus step) {

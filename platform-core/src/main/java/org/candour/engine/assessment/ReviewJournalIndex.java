@@ -22,6 +22,7 @@ import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.DayPlanned;
 import org.candour.domain.journal.ProgressEvent.Extended;
@@ -47,7 +48,8 @@ public final class ReviewJournalIndex {
   private final Map<String, List<KnownEntry>> byStep = new HashMap<>();
   private final List<Map.Entry<String, KnownEntry>> shared = new ArrayList<>();
   private final Map<String, NavigableMap<Long, LocalDate>> extensions = new HashMap<>();
-  private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
+  private final Map<String, List<Map.Entry<KnownEntry, LocalDate>>> individualDeadlines =
+      new HashMap<>();
   private final Map<String, Long> reopenings = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
   private final Map<String, LocalDate> namedOn = new HashMap<>();
@@ -98,6 +100,9 @@ public final class ReviewJournalIndex {
     if (event instanceof CommissionEvent commissionEvent) {
       return Optional.of(commissionEvent.review());
     }
+    if (event instanceof DelayEvent delayEvent) {
+      return Optional.of(delayEvent.review());
+    }
     if (event instanceof AuditEvent auditEvent) {
       return Optional.of(auditEvent.review());
     }
@@ -144,6 +149,14 @@ public final class ReviewJournalIndex {
       type.steps().stream()
           .filter(step -> step.dependsOn(RecordFigure.BUDGET))
           .forEach(step -> since.merge(step.id(), overspent, Math::max));
+    }
+    for (KnownEntry known : all) {
+      if (known.event() instanceof DelayEvent.DelayStarted) {
+        // What was done about one delay does not cover the next.
+        type.steps().stream()
+            .filter(step -> step.dependsOn(RecordFigure.OPEN_DELAYS))
+            .forEach(step -> since.merge(step.id(), known.sequence(), Math::max));
+      }
     }
     if (since.isEmpty()) {
       return this;
@@ -242,7 +255,11 @@ public final class ReviewJournalIndex {
               day ->
                   asked
                       .agencies()
-                      .forEach(a -> individualDeadlines.put(key(asked.step(), a), day)));
+                      .forEach(
+                          a ->
+                              individualDeadlines
+                                  .computeIfAbsent(key(asked.step(), a), key -> new ArrayList<>())
+                                  .add(Map.entry(known, day))));
     } else if (known.event() instanceof Extended extended) {
       extensions
           .computeIfAbsent(key(extended.step(), extended.rule()), key -> new TreeMap<>())
@@ -326,7 +343,13 @@ public final class ReviewJournalIndex {
 
   /** Returns an agency's individual deadline for a step, if any. */
   Optional<LocalDate> individualDeadline(String step, String agency) {
-    return Optional.ofNullable(individualDeadlines.get(key(step, agency)));
+    return Optional.ofNullable(individualDeadlines.get(key(step, agency)))
+        .map(dates -> dates.get(dates.size() - 1).getValue());
+  }
+
+  /** Returns the dates that an agency was given for a step, in order, each with its entry. */
+  List<Map.Entry<KnownEntry, LocalDate>> individualDeadlines(String step, String agency) {
+    return individualDeadlines.getOrDefault(key(step, agency), List.of());
   }
 
   /** The key includes the step, because two steps may have limits under the same rule. */

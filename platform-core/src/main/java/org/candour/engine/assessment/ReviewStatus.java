@@ -48,7 +48,8 @@ public record ReviewStatus(
     Optional<ReviewEnding> ended,
     List<Reason> prohibited,
     Map<String, LocalDate> namedOn,
-    Set<String> withoutReport) {
+    Set<String> withoutReport,
+    List<Delay> delays) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
@@ -56,6 +57,20 @@ public record ReviewStatus(
     prohibited = List.copyOf(prohibited);
     namedOn = Map.copyOf(namedOn);
     withoutReport = Set.copyOf(withoutReport);
+    delays = List.copyOf(delays);
+  }
+
+  /** Returns the delay that has not ended. */
+  public Optional<Delay> delay() {
+    return Delay.open(delays);
+  }
+
+  /** Whether it is a review with work outstanding. */
+  public boolean canBeDelayed() {
+    return !type.isOfCase()
+        && !type.isMatter()
+        && ended.isEmpty()
+        && !steps.stream().allMatch(StepStatus::isDone);
   }
 
   public ReviewStatus lackingReportAt(Set<String> recorded) {
@@ -72,7 +87,8 @@ public record ReviewStatus(
         ended,
         prohibited,
         namedOn,
-        recorded);
+        recorded,
+        delays);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
@@ -89,7 +105,8 @@ public record ReviewStatus(
         ended,
         prohibited,
         namedOn,
-        withoutReport);
+        withoutReport,
+        delays);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -115,7 +132,26 @@ public record ReviewStatus(
                                 s.step(), StepStatus.State.NOT_ASKED, List.of(reason))
                             .answeredBy(s.byAgency()))
             .toList())
-        .withOffers(List.of());
+        .withOffers(List.of())
+        .withoutOpenDelay();
+  }
+
+  private ReviewStatus withoutOpenDelay() {
+    return new ReviewStatus(
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        tests,
+        steps,
+        offers,
+        closed,
+        ended,
+        prohibited,
+        namedOn,
+        withoutReport,
+        delays.stream().filter(delay -> !delay.isOpen()).toList());
   }
 
   /** Returns a copy with the blocks from the case's disagreements applied. */
@@ -154,7 +190,8 @@ public record ReviewStatus(
         Optional.empty(),
         List.of(),
         Map.of(),
-        Set.of());
+        Set.of(),
+        List.of());
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
@@ -171,7 +208,8 @@ public record ReviewStatus(
         ended,
         prohibited,
         namedOn,
-        withoutReport);
+        withoutReport,
+        delays);
   }
 
   ReviewStatus testedOn(Facts facts) {
@@ -188,7 +226,8 @@ public record ReviewStatus(
         ended,
         prohibited,
         namedOn,
-        withoutReport);
+        withoutReport,
+        delays);
   }
 
   public Optional<StepStatus> step(String id) {

@@ -53,6 +53,7 @@ public record StepDeadline(
    * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time
    *     it identifies the occurrence
    * @param extendedFrom the due date before any extension
+   * @param missed the first date that an agency missed before it was given more time
    * @param blackoutDays the blackout days
    * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
    */
@@ -62,6 +63,7 @@ public record StepDeadline(
       boolean openingWaived,
       long anchorSequence,
       Optional<LocalDate> extendedFrom,
+      Optional<LocalDate> missed,
       Optional<BlackoutDays> blackoutDays,
       List<Clock> clocks) {
     public Basis {
@@ -77,12 +79,20 @@ public record StepDeadline(
           anchorSequence,
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           List.of());
     }
 
     private Basis withoutClocks() {
       return new Basis(
-          calculation, opens, openingWaived, anchorSequence, extendedFrom, blackoutDays, List.of());
+          calculation,
+          opens,
+          openingWaived,
+          anchorSequence,
+          extendedFrom,
+          missed,
+          blackoutDays,
+          List.of());
     }
   }
 
@@ -161,6 +171,7 @@ public record StepDeadline(
             true,
             anchorSequence(),
             extendedFrom(),
+            basis.missed(),
             blackoutDays(),
             clocks());
     return new StepDeadline(requirement, party, waived, dueBefore, message, state, met)
@@ -180,6 +191,13 @@ public record StepDeadline(
     return basis.extendedFrom();
   }
 
+  /** Says that an agency was given more time only after it had missed a date. */
+  public static String missedText(LocalDate missed) {
+    return "A return due on "
+        + LondonTime.format(missed)
+        + " was already late when more time was given.";
+  }
+
   public Optional<BlackoutDays> blackoutDays() {
     return basis.blackoutDays();
   }
@@ -190,8 +208,13 @@ public record StepDeadline(
 
   /** The agency that owes it, where each agency answers separately. */
   public Optional<String> agency() {
-    return responsibleParty().startsWith("agency:")
-        ? Optional.of(responsibleParty().substring("agency:".length()))
+    return agencyOf(responsibleParty());
+  }
+
+  /** Returns the agency that an owner's code stands for, if it is one. */
+  public static Optional<String> agencyOf(String code) {
+    return code.startsWith("agency:")
+        ? Optional.of(code.substring("agency:".length()))
         : Optional.empty();
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,6 +27,7 @@ import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.TimeLimitCalculator.CalculatedLimit;
+import org.candour.engine.validation.KnownEntry;
 
 /** Turns a step's time limits into deadlines, each with its owner and due time. */
 record StepDeadlineBuilder(
@@ -270,6 +272,32 @@ record StepDeadlineBuilder(
         : Optional.empty();
   }
 
+  /** Returns the first date that had passed when it was replaced, if the agency owed it then. */
+  private Optional<LocalDate> firstMissed(StepStatus status, Count count, String agency) {
+    String step = status.step().id();
+    Optional<Instant> asked = requests.of(status, agency).map(request -> request.when().start());
+    Optional<Instant> due =
+        count
+            .extended()
+            .map(common -> LondonTime.endOf(common.day()))
+            .or(() -> count.calculated().closes().map(DeadlineCalculation::tooLateFrom));
+    for (Map.Entry<KnownEntry, LocalDate> change : review.individualDeadlines(step, agency)) {
+      Optional<Instant> missed =
+          due.filter(end -> !change.getKey().happened().start().isBefore(end))
+              .filter(end -> asked.filter(end::isAfter).isPresent())
+              .filter(
+                  end ->
+                      review
+                          .answersOf(agency, step)
+                          .noneMatch(answer -> answer.happened().start().isBefore(end)));
+      if (missed.isPresent()) {
+        return missed.map(LondonTime::lastDay);
+      }
+      due = Optional.of(LondonTime.endOf(change.getValue()));
+    }
+    return Optional.empty();
+  }
+
   private static boolean isSetByCase(TimeLimit limit) {
     return limit.shape() instanceof TimeLimitShape.SetByCase;
   }
@@ -289,6 +317,10 @@ record StepDeadlineBuilder(
             .or(count::extended)
             .filter(date -> calculated.closes().isPresent() || !limit.countsFromRequest());
     Optional<LocalDate> extended = given.map(ExtensionCalculator.ExtendedDate::day);
+    Optional<LocalDate> missed =
+        individualDeadline(status.step(), limit, owedBy)
+            .flatMap(own -> owedBy.agency())
+            .flatMap(agency -> firstMissed(status, count, agency));
     Optional<Instant> before =
         extended
             .map(LondonTime::endOf)
@@ -316,10 +348,11 @@ record StepDeadlineBuilder(
             false,
             calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
+            missed,
             calculated.barred(),
             count.clock().runningClocks(limit.shape())),
         before,
-        message,
+        message + missed.map(day -> " " + StepDeadline.missedText(day)).orElse(""),
         state(status, limit, before, isRunning(status, limit, calculated)),
         status.met());
   }

@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
@@ -103,10 +104,18 @@ public final class StepReader {
       states.add(of(step.id()));
     }
     List<StepStatus> dated = new ArrayList<>(states.size());
+    Withdrawals withdrawals = new Withdrawals(type, review, index.journal(), this::dueOf);
     for (StepStatus state : withRecurrencesEnded(states)) {
-      dated.add(withDeadlines(keepingOwedReturns(state)).plannedFor(planned(state)));
+      dated.add(
+          withdrawals.apply(
+              withDeadlines(keepingOwedReturns(state)).plannedFor(planned(state)),
+              canReopen(state.step())));
     }
     return List.copyOf(dated);
+  }
+
+  private boolean canReopen(Step step) {
+    return closed.isEmpty() || closed.get().stillAllows(step);
   }
 
   /** Also reopens a notice for a subject whom it did not cover. No other step waits for that. */
@@ -115,8 +124,7 @@ public final class StepReader {
     if (status.state() == State.NOT_ASKED || step.isReplaced() || !subjects.distinguishes(step)) {
       return status.withDeadlines(dueOf(status));
     }
-    StepStatus latest =
-        subjects.apply(status, closed.map(ending -> ending.stillAllows(step)).orElse(true));
+    StepStatus latest = subjects.apply(status, canReopen(step));
     List<StepDeadline> ofItems = items.deadlines(latest);
     return ofItems.isEmpty() ? latest : latest.withDeadlines(ofItems);
   }
@@ -490,6 +498,13 @@ public final class StepReader {
         .forEach(
             figure ->
                 outcomes.put(figure.fact(), new FigureReader(index, review.id()).valueOf(figure)));
+    List<Delay> delays = index.delays(review.id()).all();
+    if (!delays.isEmpty()) {
+      criterion
+          .factIds()
+          .filter(fact -> facts.meanings().of(fact) == Meaning.DELAYED)
+          .forEach(fact -> outcomes.put(fact, new Value.YesNo(Delay.open(delays).isPresent())));
+    }
     return criterion.evaluate(outcomes.isEmpty() ? facts : facts.with(outcomes));
   }
 

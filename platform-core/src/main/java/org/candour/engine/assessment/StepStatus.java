@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
@@ -41,13 +42,15 @@ public record StepStatus(
    *     person and the case has several subjects, or it is the notice of a later death
    * @param deaths when each death that raised it became known, by member id
    * @param earlier for a notice that was owed again, those given before, oldest first
+   * @param withdrawn when the publication that it made, or gives notice of, was taken down
    */
   public record Schedule(
       List<StepDeadline> due,
       Optional<EventTime> planned,
       List<String> subjects,
       Map<String, EventTime> deaths,
-      List<StepStatus> earlier) {
+      List<StepStatus> earlier,
+      Optional<EventTime> withdrawn) {
     static final Schedule NONE = new Schedule(List.of(), Optional.empty());
 
     public Schedule {
@@ -67,7 +70,7 @@ public record StepStatus(
     }
 
     public Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
-      this(due, planned, List.of(), Map.of(), List.of());
+      this(due, planned, List.of(), Map.of(), List.of(), Optional.empty());
     }
   }
 
@@ -161,6 +164,11 @@ public record StepStatus(
   /** Returns each earlier notice, then this status. */
   public Stream<StepStatus> occurrences() {
     return Stream.concat(earlier().stream(), Stream.of(this));
+  }
+
+  /** Returns when what it published was taken down, unless it has been published again. */
+  public Optional<EventTime> publicationWithdrawn() {
+    return schedule.withdrawn().filter(when -> PublicationRules.of(step).isPresent());
   }
 
   public Optional<EventTime> planned() {
@@ -356,7 +364,14 @@ public record StepStatus(
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
-    return with(new Schedule(stepDeadlines, planned(), subjects(), schedule.deaths(), earlier()));
+    return with(
+        new Schedule(
+            stepDeadlines,
+            planned(),
+            subjects(),
+            schedule.deaths(),
+            earlier(),
+            schedule.withdrawn()));
   }
 
   StepStatus metAt(EventTime when) {
@@ -365,7 +380,8 @@ public record StepStatus(
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
-    return with(new Schedule(due(), day, subjects(), schedule.deaths(), earlier()));
+    return with(
+        new Schedule(due(), day, subjects(), schedule.deaths(), earlier(), schedule.withdrawn()));
   }
 
   StepStatus withState(State other) {

@@ -82,7 +82,8 @@ record SubjectDuties(
                   own.planned(),
                   round.subjects(),
                   known,
-                  number == rounds.size() - 1 ? dated : List.of())));
+                  number == rounds.size() - 1 ? dated : List.of(),
+                  Optional.empty())));
     }
     return dated.get(dated.size() - 1);
   }

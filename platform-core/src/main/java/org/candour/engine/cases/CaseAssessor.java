@@ -24,6 +24,7 @@ import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewRoles;
@@ -181,6 +182,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
     List<StepStatus> all = EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
     Optional<ReviewEnding> closed = steps.closed();
+    Optional<ReviewEnding> last =
+        type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all));
     ReviewStatus status =
         new ReviewStatus(
             review.id(),
@@ -192,10 +195,14 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             all,
             List.of(),
             closed,
-            type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all)),
+            last,
             new Prohibitions(type, index.facts()).all(),
             review.namedOn(),
-            Set.of());
+            Set.of(),
+            index
+                .delays(review.id())
+                .until(
+                    last.map(ending -> ending.when().day()), () -> ReportSignOff.day(type, all)));
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));

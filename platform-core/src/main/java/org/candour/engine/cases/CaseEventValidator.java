@@ -20,6 +20,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
@@ -152,6 +153,8 @@ public final class CaseEventValidator {
       CaseLinkValidator.validate(linkEvent, context, caseFile, result);
     } else if (event instanceof FurtherReferralEvent further) {
       ReferralValidator.validateFurther(further, context, result);
+    } else if (event instanceof DelayEvent delayEvent) {
+      new DelayValidator(context, result).validate(delayEvent);
     } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {

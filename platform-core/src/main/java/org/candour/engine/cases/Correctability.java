@@ -10,6 +10,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -78,7 +79,8 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           Reason.integrity("field", "A further referral is kept as it was sent.")
               .withRemedy("Change the case details or the family, or add a note."));
     }
-    if (event instanceof ReturnEvent && !field.equals(Corrected.WITHDRAWN)) {
+    if ((event instanceof ReturnEvent || event instanceof DelayEvent)
+        && !field.equals(Corrected.WITHDRAWN)) {
       return Optional.of(
           Reason.integrity("field", "This entry cannot be changed in the history.")
               .withRemedy("Withdraw it and record it again."));

@@ -21,6 +21,8 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.actions.ActionCorrections;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
@@ -52,6 +54,9 @@ final class CorrectionValidator {
     }
     validateValue(corrected, known.get().event(), context, result);
     requireEffect(corrected, known.get().event(), context, result);
+    new ActionCorrections(
+            context.assessment().plan(), LondonTime.dayOf(context.proposal().now()), result)
+        .validate(corrected, known.get(), context.isBusinessUnit());
   }
 
   private static void requireEffect(

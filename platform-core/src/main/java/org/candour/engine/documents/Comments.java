@@ -98,4 +98,9 @@ public record Comments(String review, String document, List<KnownEntry> entries)
   private static String text(JournalEvent event, String key) {
     return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
   }
+
+  public static boolean isAnyCirculated(List<JournalEntry> journal) {
+    return journal.stream()
+        .anyMatch(entry -> entry.event() instanceof CommentEvent.DraftCirculated);
+  }
 }

@@ -97,8 +97,10 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
       result.addViolation(
           Reason.authority(
                   "Files can only be attached to this action by "
-                      + framework.register().agencyName(action.agency())
-                      + " or the business unit.")
+                      + (action.agency().isEmpty()
+                          ? ""
+                          : action.ownerIn(framework.register()) + " or ")
+                      + "the business unit.")
               .withRemedy("Ask one of them to attach it, or attach it to the case as a whole."));
     }
   }

@@ -197,7 +197,7 @@ public record HandoverContent(Handover handover, List<JournalEntry> journal, Fra
 
   private String progress(ActionStatus action) {
     boolean overdue = action.isOverdue(handover.entry().happened().day());
-    return framework.register().agencyName(action.agency())
+    return action.ownerIn(framework.register())
         + ", due "
         + LondonTime.format(action.by())
         + ", "

@@ -2,10 +2,12 @@ package org.candour.engine.meetings;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
@@ -31,6 +33,11 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
    * all the minutes, and is returned only if every other member has one too.
    */
   public List<PersonId> at(Instant moment) {
+    return at(moment, person -> false);
+  }
+
+  /** The same, followed by the members who can stand in if the chair is away. */
+  public List<PersonId> at(Instant moment, Predicate<PersonId> isAway) {
     Appointments appointments = bodyFile.appointments().at(moment);
     List<PersonId> chair =
         turnsInChair()
@@ -45,10 +52,25 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
             .distinct()
             .filter(person -> hasRole(appointments, person, moment))
             .toList();
-    return Stream.of(withoutConflict(chair), withoutConflict(members), chair)
-        .filter(people -> !people.isEmpty())
-        .findFirst()
-        .orElse(members);
+    List<PersonId> usual =
+        Stream.of(withoutConflict(chair), withoutConflict(members), chair)
+            .filter(people -> !people.isEmpty())
+            .findFirst()
+            .orElse(members);
+    return usual.stream().allMatch(isAway)
+        ? Stream.concat(usual.stream(), withoutConflict(members).stream()).distinct().toList()
+        : usual;
+  }
+
+  /** Returns everyone who could be asked. The engine does not know who is away. */
+  List<PersonId> withStandIns(Instant moment) {
+    return at(moment, person -> true);
+  }
+
+  /** Returns the refusal of anyone else. */
+  public static Reason refusal() {
+    return Reason.integrity("chair", "That person cannot confirm the minutes of this meeting.")
+        .withRemedy("Send them to the person who chaired it.");
   }
 
   /** Returns whether a member who attended is free to read every item. */

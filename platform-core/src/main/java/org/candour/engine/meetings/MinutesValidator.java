@@ -33,11 +33,9 @@ record MinutesValidator(
           Reason.integrity("meeting", "No attendance has been recorded for this meeting.")
               .withRemedy("Record attendance first."));
     } else if (!new MinutesConfirmers(bodyFile, meeting)
-        .at(proposal.now())
+        .withStandIns(proposal.now())
         .contains(minutesSent.chair())) {
-      result.addViolation(
-          Reason.integrity("chair", "That person cannot confirm the minutes of this meeting.")
-              .withRemedy("Send them to the person who chaired it."));
+      result.addViolation(MinutesConfirmers.refusal());
     }
     minutesSent
         .answers()

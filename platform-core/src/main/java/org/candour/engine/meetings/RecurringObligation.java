@@ -1,5 +1,8 @@
 package org.candour.engine.meetings;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.rule.Rule;
 
@@ -9,6 +12,8 @@ import org.candour.domain.rule.Rule;
  * @param id the id of the body that has to meet, or of the duty
  * @param responsibleParty the code of the responsible party
  * @param owesName that party's display name
+ * @param outstanding whether it is still owed; a missed duty is, until it is done for that period
+ *     or a later one
  */
 public record RecurringObligation(
     String id,
@@ -16,7 +21,16 @@ public record RecurringObligation(
     Rule rule,
     String responsibleParty,
     String owesName,
-    ExpectedOccurrence expected) {
+    ExpectedOccurrence expected,
+    boolean outstanding) {
+
+  /** Returns the occurrence that gives a duty its one status: the oldest that is outstanding. */
+  public static Optional<RecurringObligation> oldestOutstanding(
+      List<RecurringObligation> all, String duty) {
+    return all.stream()
+        .filter(each -> each.id.equals(duty) && each.outstanding)
+        .min(Comparator.comparing(each -> each.expected.by()));
+  }
 
   public boolean isKept() {
     return expected.state() == ExpectedOccurrence.State.KEPT;
@@ -36,6 +50,7 @@ public record RecurringObligation(
         responsibleParty,
         owesName,
         new ExpectedOccurrence(
-            expected.state(), expected.by(), sentence + " " + expected.message()));
+            expected.state(), expected.by(), sentence + " " + expected.message()),
+        outstanding);
   }
 }

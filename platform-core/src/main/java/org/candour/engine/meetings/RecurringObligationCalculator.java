@@ -3,6 +3,7 @@ package org.candour.engine.meetings;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.body.frequency.FixedInterval;
@@ -27,8 +28,13 @@ public record RecurringObligationCalculator(
   }
 
   public List<RecurringObligation> duties() {
+    return duties(duty -> Optional.empty());
+  }
+
+  /** Counts each duty from the day on which an earlier version first required it, if one did. */
+  public List<RecurringObligation> duties(Function<RecurringDuty, Optional<LocalDate>> since) {
     return framework.duties().values().stream()
-        .flatMap(duty -> of(duty).stream())
+        .flatMap(duty -> of(duty, since.apply(duty).orElse(framework.inForceFrom())).stream())
         .filter(this::isKnown)
         .toList();
   }
@@ -46,26 +52,32 @@ public record RecurringObligationCalculator(
    * Returns the default start date, which is when the framework takes effect. A rolling frequency
    * cannot start before the history begins.
    */
-  private LocalDate defaultStart(Frequency frequency) {
-    LocalDate inForce = framework.inForceFrom();
+  private LocalDate defaultStart(Frequency frequency, LocalDate inForce) {
     boolean rolling =
         frequency instanceof FixedInterval fixedInterval
             && fixedInterval.recurrence().fromTheLast();
     return rolling ? history.begins().filter(inForce::isBefore).orElse(inForce) : inForce;
   }
 
-  private Occurrences occurrences(RecurringDuty duty, Frequency frequency) {
+  private Occurrences occurrences(RecurringDuty duty, Frequency frequency, LocalDate inForce) {
     return new Occurrences(
-        duty.since().orElse(defaultStart(frequency)),
+        duty.since().orElse(defaultStart(frequency, inForce)),
         history.done().getOrDefault(duty.id(), List.of()),
         history.occasions(),
         history.live(),
         Occurrences.Labels.DUTY);
   }
 
-  private List<RecurringObligation> of(RecurringDuty duty) {
+  private List<RecurringObligation> of(RecurringDuty duty, LocalDate inForce) {
     return duty.frequencies().stream()
-        .flatMap(frequency -> frequency.on(day, occurrences(duty, frequency), calendar).stream())
+        .flatMap(frequency -> of(duty, frequency, occurrences(duty, frequency, inForce)).stream())
+        .toList();
+  }
+
+  private List<RecurringObligation> of(
+      RecurringDuty duty, Frequency frequency, Occurrences occurrences) {
+    List<LocalDate> done = frequency.countedDays(occurrences, day);
+    return frequency.on(day, occurrences, calendar).stream()
         .map(
             expected ->
                 new RecurringObligation(
@@ -74,7 +86,10 @@ public record RecurringObligationCalculator(
                     duty.rule(),
                     duty.owner().code(),
                     duty.owner().name(),
-                    withClosure(expected)))
+                    withClosure(expected),
+                    expected.open()
+                        || (expected.state() == ExpectedOccurrence.State.MISSED
+                            && done.stream().noneMatch(expected.by()::isBefore))))
         .toList();
   }
 
@@ -85,7 +100,7 @@ public record RecurringObligationCalculator(
     List<ExpectedOccurrence> occurrences =
         programme.on(
             day,
-            defaultStart(programme.frequency()),
+            defaultStart(programme.frequency(), framework.inForceFrom()),
             formed,
             meetings,
             history.occasions(),
@@ -100,7 +115,8 @@ public record RecurringObligationCalculator(
                     programme.rule(),
                     "body:" + body,
                     constitution.body().name(),
-                    withClosure(expected)))
+                    withClosure(expected),
+                    expected.open()))
         .toList();
   }
 

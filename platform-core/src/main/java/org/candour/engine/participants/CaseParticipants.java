@@ -34,7 +34,7 @@ import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.documents.CommentTask;
+import org.candour.engine.documents.Comments;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -222,7 +222,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   }
 
   private Stream<Involvement> commenters(ReviewStatus review, Framework framework) {
-    if (!CommentTask.isAnyCirculated(caseFile.journal())) {
+    if (!Comments.isAnyCirculated(caseFile.journal())) {
       return Stream.empty();
     }
     return caseFile

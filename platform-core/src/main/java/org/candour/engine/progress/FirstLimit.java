@@ -4,11 +4,14 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
@@ -52,6 +55,16 @@ public record FirstLimit(
   /** Returns the limit as it was at the end of a day. */
   public FirstLimit asAt(LocalDate day) {
     return new FirstLimit(start, due, unit, length, met.filter(when -> !when.day().isAfter(day)));
+  }
+
+  /** Such as "15 working days". */
+  public String lengthText() {
+    return Plural.count(length, unit.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+  }
+
+  /** Returns the steps that must be completed within a type's limit. */
+  public static List<Step> stepsOf(ReviewType type) {
+    return PathwayOutline.of(type).measured().steps();
   }
 
   /** Measures a review. Empty if no binding limit has started. */

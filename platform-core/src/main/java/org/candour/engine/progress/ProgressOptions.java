@@ -31,7 +31,8 @@ public final class ProgressOptions {
             Optional.empty(),
             List.of(),
             Map.of(),
-            Set.of());
+            Set.of(),
+            List.of());
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
   }

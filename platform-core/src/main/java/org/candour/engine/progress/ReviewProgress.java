@@ -1,6 +1,7 @@
 package org.candour.engine.progress;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,15 @@ public record ReviewProgress(
   /** Returns the steps of each stage of a type, in order. Side tasks are in none. */
   public static Map<StepLabels.Stage, List<Step>> stagesOf(ReviewType type) {
     return PathwayOutline.of(type).stages();
+  }
+
+  /** Whether a step has a clock other than the one that measures the referral. */
+  public static boolean isOnLaterClock(ReviewType type, Step step) {
+    PathwayOutline outline = PathwayOutline.of(type);
+    return outline.clocks().values().stream()
+        .anyMatch(
+            steps ->
+                steps.contains(step) && Collections.disjoint(steps, outline.measured().steps()));
   }
 
   /** Returns the {@link #phase} alone, which costs less than the whole summary. */

@@ -177,4 +177,12 @@ public record ReportContent(
             .anyMatch(listing -> listing != ReportTemplate.Listing.ACTIONS || !actions().isEmpty())
         || answers.in(section, template).stream().anyMatch(answer -> !answer.isNarrative());
   }
+
+  /** Whether every required section is written, and every required question answered. */
+  public boolean isComplete() {
+    return missing().isEmpty()
+        && template.sections().stream()
+            .flatMap(section -> unanswered(section).stream())
+            .noneMatch(ReportContent::isRequired);
+  }
 }

@@ -1,5 +1,7 @@
 package org.candour.engine.reports;
 
+import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,8 +12,10 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.Journal;
@@ -98,5 +102,48 @@ public final class SendingRule {
                     offer.options(),
                     offer.questions()))
         .orElse(offer);
+  }
+
+  /**
+   * Returns the task, for any user, that must be done before a decided review's report is sent.
+   * Empty once the rule is met.
+   */
+  public static Optional<String> outstanding(ReviewStatus review, List<JournalEntry> journal) {
+    ReportStatus.State state = ReportStatus.of(review.review(), journal).state();
+    String verb =
+        switch (state) {
+          case AWAITING_SIGN_OFF -> "Sign off the ";
+          case CHANGES_REQUESTED -> "Make the chair’s changes to the ";
+          case DRAFT, SIGNED_OFF -> "Prepare the ";
+        };
+    return review
+        .type()
+        .report()
+        .filter(template -> !isMet(review, journal))
+        .filter(template -> ReportStatus.isDecided(review, template))
+        .filter(template -> !wasSentOutside(review, template))
+        .map(template -> verb + template.nameInSentence());
+  }
+
+  /**
+   * Returns the last day for sending a report, while that is outstanding. A deadline outranks a
+   * target.
+   */
+  public static Optional<LocalDate> dueDate(ReviewStatus review, ReportTemplate template) {
+    return template.sentAt().stream()
+        .flatMap(id -> review.step(id).stream())
+        .flatMap(step -> step.due().stream())
+        .filter(StepDeadline::isOpen)
+        .filter(deadline -> deadline.dueBefore().isPresent())
+        .min(Comparator.comparing(StepDeadline::target).thenComparing(StepDeadline.SOONEST))
+        .flatMap(StepDeadline::dueBefore)
+        .map(LondonTime::lastDay);
+  }
+
+  /** Whether the report went out before the review was added to the service. */
+  public static boolean wasSentOutside(ReviewStatus review, ReportTemplate template) {
+    return template.sentAt().stream()
+        .flatMap(id -> review.step(id).stream())
+        .anyMatch(StepStatus::doneOutside);
   }
 }

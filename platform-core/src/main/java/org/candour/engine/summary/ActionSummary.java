@@ -4,13 +4,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.time.DueDates;
 
 /**
  * An action without its text.
  *
  * @param recommendation the id of the recommendation that it answers
  * @param agency the id of its owner; empty for an imported action whose owner is not one agency
- * @param due empty for an imported action without a date
+ * @param dates empty for an imported action without a date
  * @param done when it was reported as done; an imported action can be done without a date
  * @param effect the result of the latest check of its impact
  * @param since the day from which these values have applied
@@ -21,7 +22,7 @@ public record ActionSummary(
     boolean imported,
     Optional<String> recommendation,
     String agency,
-    Optional<LocalDate> due,
+    Optional<DueDates> dates,
     Status status,
     Optional<LocalDate> done,
     Optional<Effect> effect,
@@ -37,7 +38,9 @@ public record ActionSummary(
     COMPLETED("Completed"),
     CLOSED("Closed, not completed"),
     /** Imported without a status. */
-    NOT_RECORDED("Not recorded");
+    NOT_RECORDED("Not recorded"),
+    /** Its owner says that it cannot be completed. Never the status of an imported action. */
+    CLOSURE_REQUESTED("Closure awaiting sign-off");
 
     private final String label;
 
@@ -50,7 +53,7 @@ public record ActionSummary(
     }
 
     public boolean isOpen() {
-      return this == NOT_STARTED || this == IN_PROGRESS;
+      return this == NOT_STARTED || this == IN_PROGRESS || this == CLOSURE_REQUESTED;
     }
   }
 
@@ -59,6 +62,18 @@ public record ActionSummary(
 
   public LocalDate agreed() {
     return earlier.map(ActionSummary::agreed).orElse(since);
+  }
+
+  /** Returns the date that it is measured against. */
+  public Optional<LocalDate> due() {
+    return dates.map(DueDates::binding);
+  }
+
+  /** Returns the day on which it was closed without being completed. */
+  public Optional<LocalDate> dropped() {
+    return status == Status.CLOSED
+        ? earlier.flatMap(ActionSummary::dropped).or(() -> Optional.of(since))
+        : Optional.empty();
   }
 
   public boolean isDone() {
@@ -70,12 +85,12 @@ public record ActionSummary(
   }
 
   public boolean isOverdue(LocalDate day) {
-    return isOpen() && due.filter(day::isAfter).isPresent();
+    return isOpen() && dates.filter(due -> due.isOverdue(day)).isPresent();
   }
 
   /** Returns whether it was done by its due date; empty unless both dates are known. */
   public Optional<Boolean> onTime() {
-    return done.flatMap(day -> due.map(last -> !day.isAfter(last)));
+    return done.flatMap(day -> dates.map(due -> !due.isOverdue(day)));
   }
 
   /** Returns the action as it was at the end of a day; empty if it was agreed later. */
@@ -90,38 +105,41 @@ public record ActionSummary(
         false,
         past.recommendation,
         agency,
-        due,
+        dates,
         status,
         done,
-        effect,
+        effect.or(past::effect),
         since,
         Optional.of(earlier.map(before -> before.continuing(past)).orElse(past)));
   }
 
-  /** Returns this action, under its own id, with the time for which it was an open imported one. */
-  public ActionSummary openSince(ActionSummary past) {
-    return continuing(
-        new ActionSummary(
-            id,
-            false,
-            recommendation,
-            past.agency,
-            past.due,
-            past.status,
-            past.done,
-            Optional.empty(),
-            past.agreed(),
-            Optional.empty()));
+  /** Returns this action, under its own id, with the time for which it was an imported one. */
+  public ActionSummary precededBy(ActionSummary past) {
+    return continuing(past.identifiedAs(this));
+  }
+
+  private ActionSummary identifiedAs(ActionSummary live) {
+    return new ActionSummary(
+        live.id,
+        false,
+        live.recommendation,
+        agency,
+        dates,
+        status,
+        done,
+        effect,
+        since,
+        earlier.map(before -> before.identifiedAs(live)));
   }
 
   /** Returns whether the values are the same, whenever they applied. */
   boolean hasValuesOf(ActionSummary other) {
-    return List.of(recommendation, agency, due, status, done, effect)
+    return List.of(recommendation, agency, dates, status, done, effect)
         .equals(
             List.of(
                 other.recommendation,
                 other.agency,
-                other.due,
+                other.dates,
                 other.status,
                 other.done,
                 other.effect));

@@ -1,5 +1,7 @@
 package org.candour.engine.summary;
 
+import static org.candour.engine.assessment.ReportSignOff.publishing;
+
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,14 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.PublicationEvent;
-import org.candour.domain.pathway.PublicationRules;
-import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
@@ -57,12 +58,13 @@ public final class CaseSummariser {
         AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
             .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
         reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding),
-        reviews.stream()
+        assessment.all().stream()
             .flatMap(review -> review.due().stream())
             .filter(due -> due.met().isEmpty())
             .flatMap(due -> due.dueBefore().stream())
             .filter(assessment.about()::isBefore)
-            .min(Comparator.naturalOrder()));
+            .min(Comparator.naturalOrder()),
+        OpenDeadline.in(assessment, entries));
   }
 
   private ReviewSummary summary(
@@ -105,7 +107,8 @@ public final class CaseSummariser {
             .toList(),
         CaseSubject.of(assessment.facts()).everyone().size() - 1,
         conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
-        route(review));
+        route(review),
+        review.delays());
   }
 
   private ReviewSummary.Route route(ReviewStatus review) {
@@ -119,7 +122,11 @@ public final class CaseSummariser {
         assessment.reviews().stream()
             .filter(later -> follows(later, review))
             .map(later -> later.opened().day())
-            .min(Comparator.naturalOrder()));
+            .min(Comparator.naturalOrder()),
+        review.statusesOf(publishing(review.type()).toList()).stream()
+            .flatMap(step -> step.publicationWithdrawn().stream())
+            .map(EventTime::day)
+            .max(Comparator.naturalOrder()));
   }
 
   /**
@@ -187,15 +194,5 @@ public final class CaseSummariser {
                     .flatMap(step -> step.met().stream())
                     .map(EventTime::day)
                     .min(Comparator.naturalOrder()));
-  }
-
-  /** Returns the steps that publish the review itself, as opposed to a bulletin about it. */
-  static Stream<Step> publishing(ReviewType type) {
-    return type.steps().stream()
-        .filter(
-            step ->
-                PublicationRules.of(step)
-                    .filter(rules -> type.isMatter() || rules.kind() == ReleaseKind.REVIEW)
-                    .isPresent());
   }
 }

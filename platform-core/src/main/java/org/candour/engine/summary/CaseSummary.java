@@ -20,10 +20,12 @@ public record CaseSummary(
     List<ReviewSummary> reviews,
     Map<String, Set<String>> declared,
     boolean blind,
-    Optional<Instant> expires) {
+    Optional<Instant> expires,
+    List<OpenDeadline> deadlines) {
   public CaseSummary {
     reviews = List.copyOf(reviews);
     declared = Map.copyOf(declared);
+    deadlines = List.copyOf(deadlines);
   }
 
   public boolean hasExpired(Instant now) {

@@ -55,27 +55,36 @@ record PlanSummariser(List<KnownEntry> entries) {
     return actions;
   }
 
-  private static ActionSummary summary(
+  private Optional<LocalDate> doneOn(ActionStatus.Update report) {
+    return entries.stream()
+        .filter(entry -> entry.sequence() == report.sequence())
+        .map(entry -> (ActionPlanEvent.ActionReported) entry.event())
+        .findFirst()
+        .flatMap(reported -> reported.doneOn(report.when().day()));
+  }
+
+  private ActionSummary summary(
       ActionStatus action, LocalDate day, Optional<ActionSummary> before) {
     ActionSummary.Status status =
         switch (action.state()) {
           case AGREED -> ActionSummary.Status.NOT_STARTED;
+          case CANNOT -> ActionSummary.Status.CLOSURE_REQUESTED;
           case UNDER_WAY -> ActionSummary.Status.IN_PROGRESS;
           case DONE -> ActionSummary.Status.REPORTED_DONE;
           case ACCEPTED -> ActionSummary.Status.COMPLETED;
-          case CANNOT, GIVEN_UP -> ActionSummary.Status.CLOSED;
+          case GIVEN_UP -> ActionSummary.Status.CLOSED;
         };
     return new ActionSummary(
         action.action(),
         false,
         action.recommendation(),
         action.agency(),
-        Optional.of(action.by()),
+        Optional.of(action.dates()),
         status,
         action
             .outcome()
-            .filter(report -> status != ActionSummary.Status.CLOSED)
-            .map(report -> report.when().day()),
+            .filter(report -> report.resultingState() == ActionStatus.State.DONE)
+            .flatMap(this::doneOn),
         action.impact().checks().stream()
             .reduce((earlier, later) -> later)
             .map(check -> new ActionSummary.Effect(check.result(), check.when().day())),

@@ -19,5 +19,8 @@ public final class ReviewConcepts {
   /** Marks a full review that is carried out within another review of the same case. */
   public static final String JOINT = "joint-review";
 
+  /** The type that is held on every referral, to decide what follows. */
+  public static final String RAPID = "rapid review";
+
   private ReviewConcepts() {}
 }

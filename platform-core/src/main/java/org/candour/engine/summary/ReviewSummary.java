@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures;
@@ -45,10 +46,12 @@ public record ReviewSummary(
     List<ActionSummary> actions,
     int furtherSubjects,
     Optional<ReviewFigures> conduct,
-    Route route) {
+    Route route,
+    List<Delay> delays) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
+    delays = List.copyOf(delays);
   }
 
   /** Creates the summary of a review about one person. */
@@ -88,7 +91,8 @@ public record ReviewSummary(
         actions,
         0,
         Optional.empty(),
-        Route.ORDINARY);
+        Route.ORDINARY,
+        List.of());
   }
 
   /**
@@ -98,17 +102,24 @@ public record ReviewSummary(
    * @param needsReport whether its policy has a report to sign off or publish
    * @param followsOn whether it carries out the decision of an earlier review in its case
    * @param handedOver when a later review in its case began to carry out its decision
+   * @param withdrawn when its published report was taken down, unless it is public again
    */
   public record Route(
       boolean addedUnderWay,
       boolean needsReport,
       boolean followsOn,
-      Optional<LocalDate> handedOver) {
-    public static final Route ORDINARY = new Route(false, true, false, Optional.empty());
+      Optional<LocalDate> handedOver,
+      Optional<LocalDate> withdrawn) {
+    public static final Route ORDINARY =
+        new Route(false, true, false, Optional.empty(), Optional.empty());
 
     Route asAt(LocalDate day) {
       return new Route(
-          addedUnderWay, needsReport, followsOn, handedOver.filter(when -> !when.isAfter(day)));
+          addedUnderWay,
+          needsReport,
+          followsOn,
+          handedOver.filter(when -> !when.isAfter(day)),
+          withdrawn.filter(when -> !when.isAfter(day)));
     }
   }
 
@@ -185,6 +196,11 @@ public record ReviewSummary(
     return kind == Kind.REVIEW || kind == Kind.PASSED_ON;
   }
 
+  /** Returns the delay that has not ended. */
+  public Optional<Delay> delay() {
+    return Delay.open(delays);
+  }
+
   public boolean isRunning() {
     return ended.isEmpty();
   }
@@ -258,7 +274,8 @@ public record ReviewSummary(
         actions,
         furtherSubjects,
         conduct,
-        route);
+        route,
+        delays);
   }
 
   /** A log that takes over older actions dates from the first of them, so that they still count. */
@@ -288,7 +305,8 @@ public record ReviewSummary(
         others,
         furtherSubjects,
         conduct,
-        route);
+        route,
+        delays);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -322,6 +340,7 @@ public record ReviewSummary(
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             furtherSubjects,
             conduct.map(figures -> figures.asAt(day)),
-            route.asAt(day)));
+            route.asAt(day),
+            delays.stream().flatMap(each -> each.asAt(day).stream()).toList()));
   }
 }

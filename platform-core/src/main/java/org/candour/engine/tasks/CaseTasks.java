@@ -58,6 +58,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
           && byCode.values().stream().noneMatch(task -> task.review().equals(review.review()))) {
         stepTasks.missingDetails().ifPresent(task -> byCode.put(task.code(), task));
       }
+      DelayTask.of(review).ifPresent(task -> byCode.put(task.code(), task));
       stepTasks.packs().forEach(task -> byCode.put(task.code(), task));
     }
     List<Task> ranked = new ArrayList<>();
@@ -66,6 +67,11 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
           task.ranked(new Task.Rank(ranked.size(), task.rank().queued(), task.rank().followers())));
     }
     return List.copyOf(ranked);
+  }
+
+  /** Returns the tasks on documents, as they were given to the people who were asked. */
+  public List<RequestedTask> requested() {
+    return new DocumentTasks(caseFile, assessment).requested();
   }
 
   /** While a publication is with a named person, its step is not a second task. */

@@ -1,30 +1,25 @@
 package org.candour.engine.tasks;
 
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.journal.CommentEvent;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
-import org.candour.engine.documents.CommentTask;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.publication.ReleaseStatus;
+import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportStatus;
-import org.candour.engine.reports.ReportTask;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -38,38 +33,49 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
 
   List<Task> all() {
     List<Task> tasks = new ArrayList<>();
-    assessment
-        .reviews()
-        .forEach(review -> report(review).or(() -> missingReport(review)).ifPresent(tasks::add));
-    ReleaseStatus.all(caseFile.journal())
-        .forEach(release -> release(release).map(this::withDateOfStep).ifPresent(tasks::add));
-    tasks.addAll(sections());
-    assessment.reviews().forEach(review -> tasks.addAll(writtenRequests(review)));
-    CommentTask.in(caseFile, assessment).forEach(task -> tasks.add(comments(task)));
+    assessment.reviews().stream()
+        .filter(review -> report(review).isEmpty())
+        .forEach(review -> missingReport(review).ifPresent(tasks::add));
+    requested().forEach(request -> tasks.add(request.task()));
     return tasks;
   }
 
-  private Optional<Task> report(ReviewStatus review) {
-    return ReportStatus.of(review.review(), caseFile.journal())
-        .assignee()
-        .flatMap(
-            person ->
-                ReportTask.of("", assessment, caseFile.journal(), review.review(), person)
-                    .map(
-                        task ->
-                            task.kind() == ReportTask.Kind.SIGN_OFF
-                                ? of(
-                                    task,
-                                    REPORT,
-                                    Task.Kind.SIGN_OFF_REPORT,
-                                    TaskOwner.of(person, "the signer"),
-                                    ReportEvent.class)
-                                : of(
-                                    task,
-                                    REPORT,
-                                    Task.Kind.CHANGE_REPORT,
-                                    TaskOwner.of(person, "the author"),
-                                    ReportEvent.class)));
+  List<RequestedTask> requested() {
+    if (RetentionStatus.ended(caseFile.journal()).isPresent()) {
+      return List.of();
+    }
+    List<RequestedTask> tasks = new ArrayList<>();
+    assessment.reviews().forEach(review -> report(review).ifPresent(tasks::add));
+    ReleaseStatus.all(caseFile.journal())
+        .forEach(release -> release(release).ifPresent(tasks::add));
+    tasks.addAll(sections());
+    if (assessment.closure().isEmpty()) {
+      assessment.reviews().forEach(review -> tasks.addAll(writtenRequests(review)));
+      tasks.addAll(CommentTasks.in(caseFile, assessment));
+    }
+    return tasks;
+  }
+
+  private Optional<RequestedTask> report(ReviewStatus review) {
+    ReportStatus status = ReportStatus.of(review.review(), caseFile.journal());
+    if (status.assignee().isEmpty() || assessment.closure().isPresent()) {
+      return Optional.empty();
+    }
+    boolean signs = status.awaitedChair().isPresent();
+    return review
+        .type()
+        .report()
+        .map(
+            template ->
+                RequestedTask.of(
+                    status.response().or(status::submission).orElseThrow(),
+                    new ReviewStepKey(review.review(), REPORT),
+                    signs ? Task.Kind.SIGN_OFF_REPORT : Task.Kind.CHANGE_REPORT,
+                    TaskOwner.of(
+                        status.assignee().orElseThrow(), signs ? "the signer" : "the author"),
+                    (signs ? "Sign off the " : "Make the chair’s changes to the ")
+                        + template.nameInSentence(),
+                    SendingRule.dueDate(review, template).map(Task.Due::endOf)));
   }
 
   /** Recording a report as sent does not end the task of preparing it. */
@@ -99,40 +105,43 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                             + review.type().report().orElseThrow().nameInSentence()));
   }
 
-  private Optional<Task> release(ReleaseStatus release) {
-    return release
-        .assignee()
-        .flatMap(
-            person ->
-                ReportTask.ofRelease("", assessment, caseFile.journal(), release)
-                    .map(
-                        task ->
-                            of(
-                                task,
-                                release.key().step(),
-                                Task.Kind.RELEASE,
-                                TaskOwner.of(
-                                    person,
-                                    task.kind() == ReportTask.Kind.CONFIRM_PUBLICATION
-                                        ? "the second checker"
-                                        : "the publisher"),
-                                PublicationEvent.class)));
-  }
-
   /** A publication takes the place of its step's task, so it keeps that step's date. */
-  private Task withDateOfStep(Task task) {
+  private Optional<RequestedTask> release(ReleaseStatus release) {
+    if (release.assignee().isEmpty()) {
+      return Optional.empty();
+    }
+    String name =
+        switch (release.stage()) {
+          case CONFIRMED -> "Release the confirmed publication";
+          case CHANGES_REQUESTED -> "Make the requested changes to the publication";
+          default -> "Check and confirm the publication";
+        };
+    TaskOwner owner =
+        TaskOwner.of(
+            release.assignee().orElseThrow(),
+            release.response().isEmpty() ? "the second checker" : "the publisher");
     return assessment
-        .review(task.review())
-        .flatMap(review -> review.step(task.step()))
-        .flatMap(step -> TaskFactory.due(step.due()))
-        .map(task::due)
-        .orElse(task);
+        .review(release.key().review())
+        .flatMap(review -> review.step(release.key().step()))
+        .filter(
+            step ->
+                step.state() != StepStatus.State.NOT_ASKED
+                    && step.state() != StepStatus.State.WAITS)
+        .map(
+            step ->
+                RequestedTask.of(
+                    release.response().or(release::submission).orElseThrow(),
+                    release.key(),
+                    Task.Kind.RELEASE,
+                    owner,
+                    name,
+                    TaskFactory.due(step.due())));
   }
 
-  private List<Task> writtenRequests(ReviewStatus review) {
+  private List<RequestedTask> writtenRequests(ReviewStatus review) {
     List<Commission.Request> requests =
         Commission.in(caseFile.journal(), review.review()).unanswered();
-    if (requests.isEmpty() || assessment.closure().isPresent()) {
+    if (requests.isEmpty()) {
       return List.of();
     }
     ReviewRoles roles = new ReviewRoles(caseFile, review);
@@ -145,82 +154,46 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
         .toList();
   }
 
-  private static Task reply(ReviewStatus review, TaskOwner reviewer, Commission.Request request) {
-    return new Task(
-        review.review(),
-        "request " + request.asked().place(),
+  private RequestedTask reply(ReviewStatus review, TaskOwner reviewer, Commission.Request request) {
+    return RequestedTask.of(
+        caseFile.journal().find(request.asked().place()).orElseThrow().entry(),
+        new ReviewStepKey(review.review(), "request " + request.asked().place()),
         Task.Kind.ANSWER_REQUEST,
         reviewer,
         "Reply to a written request",
-        new Task.Timing(
-            request.asked().day(),
-            Optional.empty(),
-            request.by().map(day -> new Task.Due(LondonTime.endOf(day), false, ""))),
-        Task.Rank.FIRST);
+        request.by().map(Task.Due::endOf));
   }
 
-  private List<Task> sections() {
-    List<Task> tasks = new ArrayList<>();
-    List<PersonId> authors =
-        caseFile
-            .journal()
-            .active(ReportEvent.ReportSectionRequested.class)
-            .map(ReportEvent.ReportSectionRequested::author)
-            .distinct()
-            .toList();
-    for (PersonId author : authors) {
-      int number = 0;
-      for (ReportTask task : ReportTask.ofSections(assessment, caseFile.journal(), author)) {
-        tasks.add(
-            of(
-                task,
-                "section " + ++number,
-                Task.Kind.WRITE_SECTION,
-                TaskOwner.of(author, "its author"),
-                ReportEvent.ReportSectionRequested.class));
-      }
-    }
-    return tasks;
+  private List<RequestedTask> sections() {
+    return PeriodReportStatus.of(assessment, caseFile.journal()).stream()
+        .flatMap(
+            report ->
+                report.template().sections().stream()
+                    .flatMap(
+                        section ->
+                            report
+                                .outstanding(section.id())
+                                .map(request -> section(section, request))
+                                .stream()))
+        .toList();
   }
 
-  private Task of(
-      ReportTask task,
-      String step,
-      Task.Kind kind,
-      TaskOwner owner,
-      Class<? extends JournalEvent> cause) {
-    return new Task(
-        task.review(),
-        step,
-        kind,
-        owner,
-        task.name(),
-        timing(cause, task.dueDate()),
-        Task.Rank.FIRST);
-  }
-
-  private Task comments(CommentTask task) {
-    boolean asked = task.kind() == CommentTask.Kind.COMMENT;
-    return new Task(
-        task.review(),
-        task.document(),
-        asked ? Task.Kind.COMMENT : Task.Kind.ANSWER_COMMENTS,
-        TaskOwner.of(task.person(), asked ? "a member" : "the author"),
-        task.name(),
-        timing(CommentEvent.DraftCirculated.class, task.closes()),
-        Task.Rank.FIRST);
-  }
-
-  private Task.Timing timing(Class<? extends JournalEvent> cause, Optional<LocalDate> due) {
-    Instant since =
+  private RequestedTask section(
+      PeriodReportTemplate.Section section, ReportEvent.ReportSectionRequested request) {
+    JournalEntry cause =
         caseFile.journal().stream()
-            .filter(entry -> cause.isInstance(entry.event()))
-            .map(entry -> entry.metadata().recorded())
-            .max(Comparator.naturalOrder())
-            .orElseGet(assessment::about);
-    return new Task.Timing(
-        LondonTime.dayOf(since),
-        Optional.empty(),
-        due.map(day -> new Task.Due(LondonTime.endOf(day), false, "")));
+            .filter(
+                entry ->
+                    entry.event() instanceof ReportEvent.ReportSectionRequested asked
+                        && asked.section().equals(section.id()))
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+    return RequestedTask.of(
+        cause,
+        new ReviewStepKey(request.review(), section.id()),
+        Task.Kind.WRITE_SECTION,
+        TaskOwner.of(request.author(), "its author"),
+        "Write the report section “" + section.name() + "”",
+        Optional.of(Task.Due.endOf(request.due())));
   }
 }

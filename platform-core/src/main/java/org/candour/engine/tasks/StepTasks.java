@@ -27,8 +27,9 @@ import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
-import org.candour.engine.reports.ReportTask;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Authority;
 
 /** Turns the outstanding steps of one review into tasks. */
@@ -57,7 +58,43 @@ record StepTasks(
         tasks.addAll(of(status));
       }
     }
+    review.type().report().flatMap(this::startOfReport).ifPresent(tasks::add);
     return tasks.stream().map(new TaskHistory(caseFile, assessment, review)::applyTo).toList();
+  }
+
+  /** A report can be written while its decision awaits only an endorsement. */
+  private Optional<Task> startOfReport(ReportTemplate report) {
+    List<StepStatus> awaited =
+        report.decisions().stream()
+            .flatMap(id -> review.step(id).stream())
+            .filter(status -> !status.isDone())
+            .toList();
+    if (awaited.stream().noneMatch(ReviewProgress::isActionable)
+        || !awaited.stream().allMatch(status -> status.step() instanceof Step.Endorsement)
+        || SendingRule.isMet(review, caseFile.journal())) {
+      return Optional.empty();
+    }
+    ReportContent content =
+        ReportContent.of(
+            caseFile.frameworks().version(review.version()).orElseThrow(),
+            assessment,
+            review,
+            caseFile);
+    boolean started = !content.status().edits().isEmpty();
+    if (started && content.isComplete()) {
+      return Optional.empty();
+    }
+    return report.sentAt().stream()
+        .flatMap(id -> review.step(id).stream())
+        .filter(status -> status.state() == StepStatus.State.WAITS)
+        .findFirst()
+        .map(
+            status ->
+                new TaskFactory(review, status)
+                    .task(
+                        Task.Kind.PREPARE_REPORT,
+                        TaskOwner.BUSINESS_UNIT,
+                        (started ? "Finish the " : "Start the ") + report.nameInSentence()));
   }
 
   /** Asks each member to respond. If all have and nothing is decided, the group has to meet. */
@@ -193,7 +230,7 @@ record StepTasks(
     Optional<ReportTemplate> report =
         review.type().report().filter(template -> template.sentAt().contains(status.step().id()));
     Optional<String> unsigned =
-        report.flatMap(template -> ReportTask.outstanding(review, caseFile.journal()));
+        report.flatMap(template -> SendingRule.outstanding(review, caseFile.journal()));
     if (unsigned.isPresent()) {
       boolean drafting = ReportStatus.of(review.review(), caseFile.journal()).assignee().isEmpty();
       return drafting && isFirstToSend(status, report.get())

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Optional;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
 
 /**
  * Something that one owner has to do in a case.
@@ -50,6 +51,7 @@ public record Task(
     /** Checking an entry that broke a rule, or that a correction has undermined. */
     RECHECK,
     ANSWER_CHALLENGE,
+    REVIEW_DELAY,
     SIGN_OFF_REPORT,
     CHANGE_REPORT,
     WRITE_SECTION,
@@ -65,6 +67,7 @@ public record Task(
       return switch (this) {
         case RECHECK,
             ANSWER_CHALLENGE,
+            REVIEW_DELAY,
             SEND_PACK,
             SIGN_OFF_REPORT,
             CHANGE_REPORT,
@@ -112,7 +115,11 @@ public record Task(
    * @param target whether it is only a target, which is never overdue
    * @param rule the id of the rule that sets it; empty if none does
    */
-  public record Due(Instant before, boolean target, String rule) {}
+  public record Due(Instant before, boolean target, String rule) {
+    static Due endOf(LocalDate day) {
+      return new Due(LondonTime.endOf(day), false, "");
+    }
+  }
 
   /**
    * A task's place among those of its case.
@@ -145,6 +152,10 @@ public record Task(
 
   public Optional<Instant> dueBefore() {
     return timing.due().map(Due::before);
+  }
+
+  public Optional<LocalDate> lastDay() {
+    return dueBefore().map(LondonTime::lastDay);
   }
 
   public boolean isTarget() {

@@ -16,6 +16,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.RecipientResolver;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.KnownEntry;
@@ -33,8 +34,11 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
         .orElse(dated);
   }
 
-  /** A step that a cost or an impact check opens has not waited since the referral. */
+  /** A step that a delay, a cost or an impact check opens has not waited since the referral. */
   private Optional<LocalDate> trigger(Step step) {
+    if (step.dependsOn(RecordFigure.OPEN_DELAYS)) {
+      return review.delay().map(Delay::since);
+    }
     Stream<KnownEntry> entries = Stream.empty();
     if (step.dependsOn(RecordFigure.BUDGET)) {
       entries =

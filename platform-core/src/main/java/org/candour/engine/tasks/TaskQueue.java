@@ -34,7 +34,7 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
   private record Line(String owner, Strand strand) {}
 
   List<Task> arrange(List<Task> tasks) {
-    List<Task> sorted = tasks.stream().sorted(order()).toList();
+    List<Task> sorted = new NoticeBatch(review, tasks.stream().sorted(order()).toList()).merged();
     Map<Line, List<Task>> lines =
         sorted.stream().filter(this::canWait).collect(Collectors.groupingBy(this::line));
     return sorted.stream()
@@ -49,6 +49,7 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
 
   private boolean canWait(Task task) {
     return task.dueBefore().isEmpty()
+        && !task.rank().queued()
         && !StatutoryNotices.of(review.type()).includes(task.step())
         && task.timing().from().isEmpty()
         && Set.of(Task.Kind.DO, Task.Kind.CHASE, Task.Kind.REQUEST_RETURNS).contains(task.kind());

@@ -15,6 +15,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
 
 /** Describes entries about recommendations and actions. */
 record ActionEntryFormatter(CaseNames names) {
@@ -101,7 +102,9 @@ record ActionEntryFormatter(CaseNames names) {
   }
 
   private String ownerAndDeadline(String agency, LocalDate by) {
-    return FrameworkNames.agency(names.framework(), agency)
+    return (agency.isEmpty()
+            ? ActionStatus.NO_SINGLE_OWNER
+            : FrameworkNames.agency(names.framework(), agency))
         + ", due "
         + LondonTime.format(by)
         + ".";

@@ -10,6 +10,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FileEvent;
@@ -88,6 +89,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof FurtherReferralEvent further) {
       return FurtherReferralFormatter.text(further);
+    }
+    if (event instanceof DelayEvent delay) {
+      return DelayEntryFormatter.text(delay);
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

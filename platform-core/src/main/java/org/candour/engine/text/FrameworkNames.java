@@ -75,6 +75,8 @@ public final class FrameworkNames {
       case ActionPlanEvent.Recommended.HOW -> "How practice should change";
       case ActionPlanEvent.ActionAgreed.TYPE -> "Type of action";
       case ActionPlanEvent.ActionAgreed.IMPORTED -> "From an imported plan";
+      case ActionPlanEvent.ActionAgreed.OWNERS -> "Owners";
+      case ActionPlanEvent.ActionReported.DONE_ON -> "Date completed";
       case ActionPlanEvent.ActionAgreed.TEXT -> "Action to be taken";
       case ActionPlanEvent.ActionAgreed.MEASURE -> "Measure of success";
       case ActionPlanEvent.ImpactCheckBooked.METHOD -> "How it will be checked";

@@ -74,7 +74,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
   Map<String, Instant> earliest(Sql sql, List<String> subjects) {
     List<Object> values = new ArrayList<>();
     String text =
-        "select subject, min(due_at) from due"
+        "select subject, min(due_at) from due force index (primary)"
             + where(values)
             + " and subject in ("
             + Sql.placeholders(subjects)

@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewItem;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
@@ -46,7 +48,10 @@ final class ProgressColumns {
           "concluded_on_time",
           "phase_name",
           "national_due",
-          "returns_outside");
+          "returns_outside",
+          "delay_kind",
+          "delay_since",
+          "delay_review_by");
 
   private ProgressColumns() {}
 
@@ -86,7 +91,10 @@ final class ProgressColumns {
         row.timeliness().map(ReviewTimeliness::onTime).orElse(null),
         row.phaseName(),
         row.nationalDue().orElse(null),
-        row.returnsOutside());
+        row.returnsOutside(),
+        row.delay().map(Delay::kind).map(ProgressColumns::code).orElse(null),
+        row.delay().map(Delay::since).orElse(null),
+        row.delay().flatMap(Delay::reviewBy).orElse(null));
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -116,7 +124,20 @@ final class ProgressColumns {
             : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))),
         row.getString("phase_name"),
         Optional.ofNullable(row.getObject("national_due", LocalDate.class)),
-        row.getBoolean("returns_outside"));
+        row.getBoolean("returns_outside"),
+        delay(row));
+  }
+
+  private static Optional<Delay> delay(ResultSet row) throws SQLException {
+    String kind = row.getString("delay_kind");
+    return kind == null
+        ? Optional.empty()
+        : Optional.of(
+            new Delay(
+                constant(DelayKind.class, kind),
+                row.getObject("delay_since", LocalDate.class),
+                Optional.ofNullable(row.getObject("delay_review_by", LocalDate.class)),
+                Optional.empty()));
   }
 
   private static Optional<ClockSnapshot> clock(ResultSet row) throws SQLException {

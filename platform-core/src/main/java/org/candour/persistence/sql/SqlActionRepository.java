@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
@@ -26,11 +27,14 @@ import org.candour.persistence.jpa.AsciiKeys;
 /** The JDBC repository for the projection of actions across cases. */
 public record SqlActionRepository(Sql sql) implements ActionRepository {
   /** The condition on {@code case_action} for an open action. */
-  static final String OPEN =
-      Stream.of(State.values())
-          .filter(State::isOpen)
-          .map(SqlActionRepository::code)
-          .collect(Collectors.joining("', '", "state in ('", "')"));
+  static final String OPEN = stateIs(State::isOpen);
+
+  /** The condition for an action that can be overdue. */
+  static final String OUTSTANDING = stateIs(State::isOutstanding);
+
+  /** The condition for an action that is outstanding or was dropped. */
+  static final String UNFINISHED =
+      stateIs(state -> state.isOutstanding() || state == State.GIVEN_UP);
 
   /** The width of the column {@code entries}. */
   private static final int MAX_ENTRIES_LENGTH = 1_000;
@@ -201,6 +205,13 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   private static void add(StringBuilder text, String part, List<Object> values, Object value) {
     text.append(part);
     values.add(value);
+  }
+
+  private static String stateIs(Predicate<State> wanted) {
+    return Stream.of(State.values())
+        .filter(wanted)
+        .map(SqlActionRepository::code)
+        .collect(Collectors.joining("', '", "state in ('", "')"));
   }
 
   private static String code(State state) {

@@ -201,7 +201,7 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
     String open = new CaseAccessSql(partnership, scope).and("w.case_id", values);
     values.add(maximum);
     return sql.query(
-        "select c.reference, w.person, w.asked_at from case_request w join review_case c"
+        "select c.reference, w.person, w.asked_at, c.* from case_request w join review_case c"
             + " on c.partnership = w.partnership and c.id = w.case_id where w.partnership = ?"
             + open
             + " order by w.asked_at, w.case_id, w.person limit ?",
@@ -209,7 +209,8 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
             new AccessRequestRow(
                 row.getString(1),
                 new PersonId(row.getString(2)),
-                SqlTimestamps.read(row, 3).orElseThrow()),
+                SqlTimestamps.read(row, 3).orElseThrow(),
+                SqlCaseRepository.row(row).about()),
         values);
   }
 

@@ -1,11 +1,17 @@
 package org.candour.persistence.sql;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.tasks.Task;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
 /** The SQL implementation of {@link DisclosureRepository}. */
@@ -74,5 +80,19 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
             + " on r.partnership = t.partnership and r.reference = t.case_id where t.partnership = ?",
         row -> row.getString(1),
         List.of(partnership.value()));
+  }
+
+  @Override
+  public Optional<Instant> firstRecorded(PartnershipId partnership, List<Task> tasks) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    tasks.forEach(task -> values.addAll(List.of(task.subject(), task.sequence())));
+    return sql.query(
+            "select min(recorded) from journal_entry where partnership = ? and ("
+                + String.join(
+                    " or ", Collections.nCopies(tasks.size(), "(subject = ? and place = ?)"))
+                + ")",
+            row -> SqlTimestamps.read(row, 1),
+            values)
+        .get(0);
   }
 }

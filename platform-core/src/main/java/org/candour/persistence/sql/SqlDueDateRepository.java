@@ -142,9 +142,9 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
 
   @Override
   public Map<String, Instant> earliest(
-      PartnershipId partnership, AccessScope scope, List<String> caseIds) {
+      PartnershipId partnership, AccessScope scope, DueFilter filter, List<String> caseIds) {
     return caseIds.isEmpty()
         ? Map.of()
-        : new DueQuery(partnership, scope, DueFilter.all()).earliest(sql, caseIds);
+        : new DueQuery(partnership, scope, filter).earliest(sql, caseIds);
   }
 }

@@ -50,8 +50,11 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
               "state = 'open' and (select 1 from draft_revision r where r.partnership = d.partnership"
                   + " and r.draft = d.id and r.kind = 'sent' limit 1) = 1");
       case DISCLOSURE_TASKS -> new Probe("disclosure_task", "person in ('', ?)");
+      case MEETINGS_TO_PUBLISH -> new Probe("disclosure_task", "person = ?");
+      case MEETING_RECORDS ->
+          new Probe("to_confirm force index (to_confirm_waits)", "waits = true");
       case OPEN_ACTIONS ->
-          new Probe("case_action force index (case_action_state)", SqlActionRepository.OPEN);
+          new Probe("case_action force index (case_action_state)", SqlActionRepository.OUTSTANDING);
       case IMPORTED_HISTORY -> new Probe("past_review", "true");
       case MINUTES -> new Probe("minutes_turn", "person = ?");
       case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");

@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
@@ -12,6 +13,7 @@ import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.common.store.progress.ReviewItem;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.AsciiKeys;
 import org.candour.persistence.jpa.SqlTimestamps;
@@ -106,6 +108,37 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     return countUpTo(inPhase(partnership, scope, phase), maximum);
   }
 
+  @Override
+  public List<SummaryRepository.ReviewKey> worstFirst(
+      PartnershipId partnership, AccessScope scope, Set<String> overdue, int maximum) {
+    Range live =
+        new Range(
+            partnership,
+            scope,
+            "review_progress_urgency",
+            "r.phase in (?, ?)",
+            List.of(
+                ProgressColumns.code(ReviewProgressRow.Phase.INITIAL),
+                ProgressColumns.code(ReviewProgressRow.Phase.FOLLOW_UP)));
+    String isOverdue =
+        overdue.isEmpty()
+            ? "false"
+            : "concat(r.subject, '/', r.review) in (" + Sql.placeholders(overdue) + ")";
+    List<Object> values = new ArrayList<>();
+    String from = live.from("", values);
+    values.addAll(overdue);
+    values.add(maximum);
+    return sql.query(
+        "select r.subject, r.review"
+            + from
+            + " order by case when "
+            + isOverdue
+            + " then 0 when r.delay_kind is not null then 1 else 2 end,"
+            + " r.clock_due_at is null, r.clock_due_at, r.urgent_at, r.subject, r.review limit ?",
+        row -> new SummaryRepository.ReviewKey(row.getString(1), row.getString(2)),
+        values);
+  }
+
   private static Range inPhase(
       PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase) {
     return new Range(
@@ -171,9 +204,10 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   private List<ReviewItem> first(Range range, String order, int maximum) {
     List<Object> values = new ArrayList<>();
     String from = range.from(CASE_OF_ROW, values);
+
     values.add(maximum);
     return sql.query(
-        "select r.*, r.national_due, r.returns_outside, c.*"
+        "select r.*, r.national_due, r.returns_outside, r.delay_kind, r.delay_since, r.delay_review_by, c.*"
             + from
             + " order by "
             + order

@@ -77,12 +77,23 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
     return select(partnership, "state", state.name());
   }
 
+  @Override
+  public List<PublicReferralRow> waitingSince(PartnershipId partnership, Instant before) {
+    return selectWhere(
+        partnership, "state = 'WAITING' and received_at < ?", SqlTimestamps.forComparison(before));
+  }
+
   private List<PublicReferralRow> select(PartnershipId partnership, String column, Object value) {
+    return selectWhere(partnership, column + " = ?", value);
+  }
+
+  private List<PublicReferralRow> selectWhere(
+      PartnershipId partnership, String condition, Object value) {
     return sql.query(
         "select received_at, decided_at, reference, review_type, framework, state, held, decided_by,"
             + " case_id from public_referral where partnership = ? and "
-            + column
-            + " = ? order by received_at, reference",
+            + condition
+            + " order by received_at, reference",
         SqlPublicReferralRepository::row,
         List.of(partnership.value(), value));
   }

@@ -30,6 +30,7 @@ import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
@@ -218,7 +219,13 @@ class CaseClosureTest {
     assertEquals(List.of(), due(db, user, reference));
     Figures figures =
         new QueryRunner(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW)
-            .read(user, request -> new FigureQuery(request).thisYear())
+            .read(
+                user,
+                request ->
+                    Figures.of(
+                        request.caller().framework(),
+                        new ReviewSummaryQuery(request).read(),
+                        new FigureQuery(request).currentYear()))
             .orElseThrow();
     assertThat(Measure.values())
         .filteredOn(measure -> figures.count(measure) > 0)

@@ -65,7 +65,7 @@ class ChartTest {
                         "Recording", List.of(OptionalLong.empty(), OptionalLong.of(6)), true))));
 
     assertThat(chart.toPassages())
-        .hasExactlyElementsOfTypes(Passage.Words.class, Passage.Picture.class, Passage.Table.class);
+        .hasExactlyElementsOfTypes(Passage.Words.class, Passage.Picture.class);
     assertThat(chart.toSvg().orElseThrow()).containsOnlyOnce("<rect").contains(">*<");
   }
 

@@ -167,7 +167,7 @@ class ReportStyleTest {
   }
 
   @Test
-  void chartMayBePartedFromItsTableButNotFromItsNote() {
+  void chartIsNotPartedFromItsNote() {
     BarGrid.Line line = new BarGrid.Line("Police", List.of(OptionalLong.of(2)), false);
     Chart chart =
         new Chart(
@@ -185,7 +185,7 @@ class ReportStyleTest {
                         Stream.of(new Passage.Words("More. ".repeat(300))))
                     .toList()))
         .extracting(ReportBlock::keepWithNext)
-        .containsExactly(true, true, false, false, false);
+        .containsExactly(true, true, false, false);
   }
 
   @Test

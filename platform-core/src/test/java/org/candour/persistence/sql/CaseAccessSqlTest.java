@@ -114,7 +114,7 @@ class CaseAccessSqlTest {
   }
 
   private static Map<String, Instant> earliest(TestStore db, AccessScope scope, String id) {
-    return db.get(tx -> tx.dueDates().earliest(db.here(), scope, List.of(id)));
+    return db.get(tx -> tx.dueDates().earliest(db.here(), scope, DueFilter.all(), List.of(id)));
   }
 
   @Test

@@ -129,7 +129,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
             ? PolicyFormOption.listOf(
                 REQUEST_OR_REFERRAL, "The request for an agency return, or else the referral")
             : List.of();
-    return Stream.of(usual, named("referral", "request"), otherSteps(), named("dates"))
+    return Stream.of(usual, named("referral", "request"), otherSteps(), named("dates", "delay"))
         .flatMap(List::stream)
         .toList();
   }

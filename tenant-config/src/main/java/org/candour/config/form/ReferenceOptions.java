@@ -114,6 +114,7 @@ public record ReferenceOptions(PolicyNode root, String yaml) {
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
       case "request" ->
           Stream.of(new PolicyFormOption("the request", "The request to each organisation", ""));
+      case "delay" -> Stream.of(new PolicyFormOption("the delay", "The start of a delay", ""));
       case "any agency" -> Stream.of(new PolicyFormOption(kind, "Any of your organisations", ""));
       case "referrer" -> Stream.of(new PolicyFormOption("the referrer", "The referrer", ""));
       case "concepts" -> concepts();

@@ -57,6 +57,9 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
           ? Optional.of("a return cannot be due before it is requested")
           : Optional.empty();
     }
+    if (anchor instanceof DeadlineAnchor.DelayStart && (review.isOfCase() || review.isMatter())) {
+      return Optional.of("only a review can be delayed");
+    }
     if (anchor instanceof DeadlineAnchor.AnsweredDate answered) {
       return review
               .questions()

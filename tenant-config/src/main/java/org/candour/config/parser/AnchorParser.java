@@ -20,6 +20,7 @@ import org.candour.domain.pathway.DeadlineAnchor;
 final class AnchorParser {
   static final String REFERRAL = "referral";
   private static final String REQUEST = "the request";
+  private static final String DELAY = "the delay";
   private static final String PLANNED = "planned ";
   private static final Pattern MEETING =
       Pattern.compile("next meeting (of|in the calendar of) (\\S+)(?: after (\\S+))?");
@@ -100,6 +101,9 @@ final class AnchorParser {
     }
     if (text.equals(REQUEST)) {
       return new DeadlineAnchor.Request(ownStep, "the agency was asked");
+    }
+    if (text.equals(DELAY)) {
+      return new DeadlineAnchor.DelayStart("the delay began");
     }
     if (text.startsWith(PLANNED)) {
       return planned(new YamlNode.Text(of.location(), text.substring(PLANNED.length())));

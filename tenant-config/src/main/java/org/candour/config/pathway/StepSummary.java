@@ -202,6 +202,8 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
       return "the referral";
     } else if (anchor instanceof DeadlineAnchor.Request) {
       return "the request";
+    } else if (anchor instanceof DeadlineAnchor.DelayStart) {
+      return "the start of the delay";
     } else if (anchor instanceof DeadlineAnchor.StepMet met) {
       return quoted(met.step());
     } else if (anchor instanceof DeadlineAnchor.StepPlanned planned) {

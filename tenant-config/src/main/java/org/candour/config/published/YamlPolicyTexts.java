@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +38,7 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.form.IdCollisionResolver;
 import org.candour.config.form.RuleNumberCollisionResolver;
+import org.candour.config.prose.PlainPolicy;
 import org.candour.config.repair.ExampleChanges;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
@@ -44,6 +46,7 @@ import org.candour.config.tree.PolicyNode;
 import org.candour.config.yaml.TextCache;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.validation.Strictness;
@@ -55,6 +58,11 @@ import org.candour.proof.ByteString;
  */
 @ApplicationScoped
 public class YamlPolicyTexts implements PolicyTextService {
+  private record Assumptions(Framework framework, List<Rule> rules) {}
+
+  /** Describing a whole policy is slow, so it is done once for each partnership's framework. */
+  private final Map<PartnershipId, Assumptions> assumptions = new ConcurrentHashMap<>();
+
   private static final LocalDate ANY = LocalDate.EPOCH;
 
   private static final Pattern IN_FORCE = Pattern.compile("(?m)^in force from: .*$");
@@ -317,5 +325,16 @@ public class YamlPolicyTexts implements PolicyTextService {
   @Override
   public WorkingCalendar calendar(String region, StoredCalendar stored) {
     return BankHolidays.of(region, region, stored.version(), stored.closures());
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // a framework is parsed once, and is large to compare
+  public List<Rule> rulesToConfirm(Framework framework) {
+    Assumptions known = assumptions.get(framework.partnership());
+    if (known == null || known.framework() != framework) {
+      known = new Assumptions(framework, PlainPolicy.of(framework).rulesToConfirm());
+      assumptions.put(framework.partnership(), known);
+    }
+    return known.rules();
   }
 }

@@ -15,9 +15,11 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
+import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
@@ -93,5 +95,20 @@ public final class ExampleCase {
   /** Returns who takes the action under test, if the example says. */
   public static Optional<String> actor(Example example) {
     return example.when().by();
+  }
+
+  /** Records an event as the business unit, and returns the case as it then is. */
+  Assessment record(JournalEvent event) {
+    Ruling ruling = run.submit(last, run.businessUnitMember(), List.of(event));
+    if (ruling instanceof Ruling.Refused) {
+      throw new AssertionError(ruling);
+    }
+    return run.status();
+  }
+
+  /** Returns the names of the case's tasks. */
+  public List<String> tasks(Assessment assessment) {
+    return new CaseTasks(run.caseFile(), assessment)
+        .all().stream().map(task -> task.name()).toList();
   }
 }

@@ -15,6 +15,7 @@ import org.candour.config.PolicyFixtures;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.FrameworkError;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UnreachableStepsTest {
@@ -93,6 +94,7 @@ class UnreachableStepsTest {
   }
 
   @Test
+  @Tag("long")
   void noBundledPolicyOrTemplateDropsAStep() {
     Stream<byte[]> texts =
         Stream.concat(

@@ -52,6 +52,7 @@ class RuleCoverageTest {
   /** Cases that began under an earlier version still use it. */
   @ParameterizedTest
   @MethodSource("org.candour.config.Sample#partnerships")
+  @Tag("long")
   void every_example_of_an_earlier_version_passes(PartnershipId partnership) {
     for (int version = 1; version < BundledFrameworks.newestVersion(partnership); version++) {
       Framework framework = BundledFrameworks.framework(partnership, version);

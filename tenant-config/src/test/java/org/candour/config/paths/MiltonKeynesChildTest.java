@@ -1,5 +1,6 @@
 package org.candour.config.paths;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.text;
 import static org.candour.config.paths.MiltonKeynesChildFixture.DECISION;
 import static org.candour.config.paths.MiltonKeynesChildFixture.ayes;
@@ -7,11 +8,16 @@ import static org.candour.config.paths.MiltonKeynesChildFixture.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.quorum.vote.Ballot;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -95,10 +101,29 @@ class MiltonKeynesChildTest {
       path.does(path.decides("lcrp", meeting, "recommendation", "lcspr", DECISION, ayes()));
       assertEquals(State.MET, path.step("recommendation").state());
       assertEquals(State.OPEN, path.step("scrutineer").state());
+      assertThat(currentTasks()).contains("Start the rapid review report");
+      ReviewStatus review = path.assessment().reviews().get(0);
+      path.by("mk-together-team")
+          .does(
+              new ReportEvent.ReportSectionSaved(
+                  review.review(),
+                  review.type().report().orElseThrow().sections().get(0).id(),
+                  Map.of(ReportEvent.ReportSectionSaved.TEXT, new Value.Text("A start."))));
+      assertThat(currentTasks()).contains("Finish the rapid review report");
       path.on("2026-03-19")
           .by("safeguarding-scrutineer")
           .does(path.answers("scrutineer", "agrees", Map.of()));
       assertEquals(State.OPEN, path.step("outcome-to-review-group").state());
+      assertThat(currentTasks())
+          .contains(
+              "Prepare the rapid review report",
+              "Send the outcome to the Review Group, and 3 other notices")
+          .doesNotContain(
+              "Send a copy of the rapid review log", "Announce the start of the review");
+      path.by("mk-together-team")
+          .does(path.done("outcome-to-review-group"), path.done("log-copied"));
+      assertThat(currentTasks())
+          .contains("Notify the Communications and Legal teams, and 1 other notice");
     }
 
     @Test
@@ -172,5 +197,10 @@ class MiltonKeynesChildTest {
           path.refused(path.decides("lcrp", meeting, "recommendation", "lcspr", Map.of(), ayes()));
       assertTrue(refused.contains("What are the reasons for the panel"), refused);
     }
+  }
+
+  private List<String> currentTasks() {
+    return new CaseTasks(path.caseFile(), path.assessment())
+        .all().stream().filter(task -> task.isCurrent(path.now())).map(Task::name).toList();
   }
 }

@@ -48,7 +48,9 @@ public record CaseListFilters(
   /** An agency contact reads no review in full, and so can filter only by status. */
   static CaseListFilters of(Caller caller, CaseListFilter filter) {
     Collection<ReviewType> types =
-        caller.role() == PrimaryRole.AGENCY_CONTACT ? List.of() : caller.framework().caseTypes();
+        caller.role() == PrimaryRole.AGENCY_CONTACT
+            ? List.of()
+            : caller.framework().offeredCaseTypes();
     ReviewFilter chosen = filter.reviews();
     return new CaseListFilters(
         List.of(

@@ -9,6 +9,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Delay;
 import org.candour.web.common.Badge;
 import org.candour.web.common.FormPager;
 import org.candour.web.common.Link;
@@ -135,8 +136,8 @@ public record CaseListPage(
    * Shows just "Overdue" for a late case: the list does not have the deadline's unit, and shows the
    * last day alongside.
    */
-  private static Badge badge(Instant due, Instant now) {
-    Badge badge = Badge.due(due, now);
+  private static Badge badge(Instant due, boolean overdue, Instant now) {
+    Badge badge = Badge.listed(due, overdue, now);
     return badge.look() == Badge.Look.OVER ? new Badge(badge.look(), "Overdue") : badge;
   }
 
@@ -152,7 +153,11 @@ public record CaseListPage(
             review ->
                 new Review(
                     review.progress().nameOr(review.typeName()),
-                    review.progress().stageLabel(),
+                    review
+                        .progress()
+                        .delay()
+                        .map(Delay::statusText)
+                        .orElse(review.progress().stageLabel()),
                     review.progress().outcomeName()))
         .toList();
   }
@@ -160,7 +165,7 @@ public record CaseListPage(
   private static Row row(ListRows.CaseRow row, String base, boolean showsNames, Instant now) {
     boolean named = showsNames && !row.subject().isEmpty();
     String initials = row.subject().isEmpty() ? "" : " (" + row.subject() + ")";
-    Optional<Instant> due = row.nextDue();
+    Optional<Instant> due = row.listedDue();
     return new Row(
         named ? row.subject() : row.title() + initials,
         named ? row.reference() : "",
@@ -169,7 +174,8 @@ public record CaseListPage(
         row.found().map(found -> href(found, base, row.reference())).orElse(""),
         reviews(row),
         LondonTime.format(row.received().day()),
-        due.map(d -> badge(d, now)).orElse(new Badge(Badge.Look.REST, "Nothing due")),
+        due.map(d -> badge(d, row.overdueFrom().isPresent(), now))
+            .orElse(new Badge(Badge.Look.REST, "Nothing due")),
         due.map(d -> LondonTime.format(Badge.lastDay(d))).orElse(""));
   }
 }

@@ -1,14 +1,18 @@
 package org.candour.web.cases;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
@@ -21,7 +25,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
 
   public List<Link> links() {
     CasePageFactory pages = new CasePageFactory(view);
-    List<Link> notices = new ArrayList<>();
+    List<Link> notices = new ArrayList<>(overdueWithoutTask().stream().toList());
     for (StepsPage.Recorded recorded : pages.recordsToConfirm()) {
       notices.add(Link.to("Confirm or dispute: " + recorded.title(), recorded.href()));
     }
@@ -81,6 +85,26 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               base + "/access"));
     }
     return notices;
+  }
+
+  /** A step can be overdue while it waits for another, and so before it is anyone's task. */
+  private Optional<Link> overdueWithoutTask() {
+    Instant now = view.assessment().about();
+    if (view.tasks().stream()
+        .anyMatch(shown -> shown.task().isCurrent(now) && shown.task().isOverdue(now))) {
+      return Optional.empty();
+    }
+    return view.assessment().open().stream()
+        .filter(due -> due.state() == StepDeadline.State.OVERDUE)
+        .findFirst()
+        .map(
+            due ->
+                Link.to(
+                    "Overdue: “"
+                        + due.stepName()
+                        + "” was due on "
+                        + LondonTime.format(due.day().orElseThrow()),
+                    base + "/steps"));
   }
 
   private boolean lacksMembers() {

@@ -14,6 +14,9 @@ import org.candour.domain.time.LondonTime;
  * @param urgency selects its colour: "late", "soon" (today or tomorrow) or empty
  */
 public record DueLabel(String text, String urgency) {
+
+  public static final DueLabel NOTHING_DUE = new DueLabel("Nothing due", "");
+
   /** Describes a task that has no due date by how long it has waited. */
   public static DueLabel waiting(LocalDate since, Instant now) {
     long days = ChronoUnit.DAYS.between(since, LondonTime.dayOf(now));

@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.links.LinkedCase;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.common.OptionCard;
 
 /** View model of the Manage case tab: the administrative tasks that the user may carry out. */
@@ -31,6 +32,9 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
               "Record that a subject has died, or withdraw a death recorded by mistake.",
               base + "/death"));
     }
+    view.assessment().reviews().stream()
+        .filter(view::canDelay)
+        .forEach(review -> options.add(delay(view, review)));
     if (view.accessManagement().canManage()) {
       options.add(
           new OptionCard(
@@ -79,5 +83,13 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
               head.setAside()));
     }
     return new ManageCasePage(head, options);
+  }
+
+  private static OptionCard delay(CaseView view, ReviewStatus review) {
+    return new OptionCard(
+        (review.delay().isPresent() ? "Change or end the delay" : "Record a delay")
+            + (view.assessment().reviews().size() > 1 ? ": " + review.type().name() : ""),
+        "Say what is holding up the review, such as a trial or an inquest.",
+        DelayCard.url(view, review.review()));
   }
 }

@@ -19,7 +19,15 @@ public final class NoticeText {
   /** Returns whom it is about, then when each earlier notice was given. */
   public static List<String> briefing(StepStatus notice, CaseView view) {
     return Stream.concat(
-            about(notice, view), notice.earlier().stream().map(earlier -> given(earlier, view)))
+            Stream.concat(
+                about(notice, view),
+                notice.schedule().withdrawn().stream()
+                    .map(
+                        when ->
+                            "The publication was withdrawn on "
+                                + LondonTime.format(when.day())
+                                + ".")),
+            notice.earlier().stream().map(earlier -> given(earlier, view)))
         .toList();
   }
 

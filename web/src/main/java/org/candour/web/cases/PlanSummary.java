@@ -17,7 +17,6 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
-import org.candour.engine.text.FrameworkNames;
 
 /**
  * The recommendations and actions that a step is about, shown on its form.
@@ -81,7 +80,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
   private static String describeOverdue(CaseView view, ActionStatus action) {
     String person =
         action.person().map(id -> PersonNames.nameOf(view.names(), id) + ", ").orElse("");
-    String agency = FrameworkNames.agency(view.framework(), action.agency());
+    String agency = action.ownerIn(view.framework().register());
     return "Overdue: " + action.description().displayText() + " (" + person + agency + ")";
   }
 

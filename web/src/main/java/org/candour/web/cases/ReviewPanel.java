@@ -39,6 +39,7 @@ public record ReviewPanel(
     String type,
     Origin origin,
     boolean whole,
+    List<DelayCard> delay,
     Steps steps,
     List<Finished> finished,
     List<String> noLongerNeeded,
@@ -78,6 +79,7 @@ public record ReviewPanel(
         review.type().name(),
         new Origin(basis(review, view), review.opened().displayText(), agency),
         view.reads(review.review()),
+        DelayCard.of(review, view),
         steps(review, view),
         finished(review, view, now),
         review.stepsAsDrawn().stream()

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -18,8 +19,8 @@ import org.candour.engine.progress.ReviewStage;
 /**
  * One stage of the stage tracker.
  *
- * @param state {@code completed}, {@code current}, {@code in-progress}, {@code not-started} or
- *     {@code not-needed}
+ * @param state {@code completed}, {@code current}, {@code in-progress}, {@code not-started}, {@code
+ *     withdrawn} or {@code not-needed}
  * @param note a few words on where the stage has got to; may be empty
  * @param href where the note leads; empty if it is only text
  */
@@ -36,6 +37,17 @@ public record StageView(String name, String state, String note, String href) {
     LocalDate today = LondonTime.dayOf(view.assessment().about());
     List<StageView> stages = new ArrayList<>();
     for (ReviewStage stage : progress.stages()) {
+      Optional<EventTime> withdrawn =
+          stage.steps().stream().flatMap(step -> step.publicationWithdrawn().stream()).findFirst();
+      if (withdrawn.isPresent()) {
+        stages.add(
+            new StageView(
+                stage.name(),
+                "withdrawn",
+                "Withdrawn " + CaseDates.brief(withdrawn.get().day(), today),
+                ""));
+        continue;
+      }
       Optional<String> decision =
           progress
               .outcome()
@@ -56,6 +68,9 @@ public record StageView(String name, String state, String note, String href) {
     LocalDate today = LondonTime.dayOf(view.assessment().about());
     if (stage.equals(progress.stages().get(0))) {
       return "Received " + CaseDates.brief(review.opened().day(), today);
+    }
+    if (stage.state() == ReviewStage.State.CURRENT && review.delay().isPresent()) {
+      return "Delayed";
     }
     if (stage.state() == ReviewStage.State.NOT_NEEDED) {
       return "Not needed";

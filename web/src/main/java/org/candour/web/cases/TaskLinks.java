@@ -4,12 +4,10 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.reports.ReportTask;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
@@ -27,6 +25,7 @@ public record TaskLinks(CaseView view) {
       case WRITE_SECTION -> sectionUrl(task);
       case ANSWER_REQUEST -> base + "/reviewer";
       case ANSWER_CHALLENGE -> base + "#challenge";
+      case REVIEW_DELAY -> DelayCard.url(view, task.review());
       case RELEASE -> base + "/publication";
       case COMMENT, ANSWER_COMMENTS -> ReviewUrls.document(base, task.review(), task.step());
       case CHASE -> ReturnUrls.tab(view);
@@ -53,15 +52,14 @@ public record TaskLinks(CaseView view) {
     return Urls.of("p", view.caller().user().partnership().value(), "reports")
         + "?reference="
         + Urls.encode(view.reference())
-        + view.assessment()
-            .matter()
-            .flatMap(matter -> PeriodReportTemplate.of(matter.type()))
-            .flatMap(template -> ReportTask.sectionOf(task.name(), template))
-            .map(section -> "&section=" + Urls.encode(section))
-            .orElse("");
+        + "&section="
+        + Urls.encode(task.step());
   }
 
   private String stepUrl(String base, Task task) {
+    if (!task.rank().queued() && view.noticesWith(task.review(), task.step()).size() > 1) {
+      return form(task, "notices");
+    }
     StepStatus status = status(task);
     if (status.doneOutside()
         && status.step() instanceof Step.Obligation duty

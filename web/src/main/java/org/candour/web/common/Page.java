@@ -68,6 +68,11 @@ public record Page(
     return besideHome("/calendar");
   }
 
+  /** Returns the URL of the calendar of meetings and time limits. */
+  public String monthAhead() {
+    return besideHome("/meetings/month-ahead");
+  }
+
   /** Returns the URL of the case search. */
   public String find() {
     return besideHome("/cases");

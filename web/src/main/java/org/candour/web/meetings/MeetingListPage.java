@@ -16,10 +16,8 @@ import org.candour.web.meetings.bodies.BodyPage;
  *
  * @param bookUrl the URL for booking a meeting; empty if the user may not
  * @param bodies a link to each body's programme and duties
- * @param duties the URL of the duties that belong to no review
  */
-public record MeetingListPage(
-    String bookUrl, List<Row> ahead, List<Row> past, List<Link> bodies, String duties) {
+public record MeetingListPage(String bookUrl, List<Row> ahead, List<Row> past, List<Link> bodies) {
   public record Row(String body, String when, String href, String items) {}
 
   static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now, boolean canBook) {
@@ -36,8 +34,7 @@ public record MeetingListPage(
         caller.framework().bodies().values().stream()
             .map(constitution -> constitution.body())
             .map(body -> Link.to(body.name(), BodyPage.url(caller, body.id())))
-            .toList(),
-        Urls.of("p", caller.user().partnership().value(), "duties"));
+            .toList());
   }
 
   /** Whether the meeting's day is over. */

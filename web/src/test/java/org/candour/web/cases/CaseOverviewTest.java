@@ -16,6 +16,8 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
+import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.ReviewEvent.CasePassedOn;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionPlan;
@@ -211,7 +213,8 @@ class CaseOverviewTest {
                         r.ended(),
                         r.prohibited(),
                         r.namedOn(),
-                        Set.of()))
+                        Set.of(),
+                        List.of()))
             .toList();
     return new Assessment(
         assessment.times(),
@@ -262,5 +265,28 @@ class CaseOverviewTest {
     assertThat(html(view, page(view, null)))
         .contains("Other area: Eastshire", "agreed on 2 March 2026", "Reopen this case")
         .doesNotContain("by mistake");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void shows_a_delay_in_place_of_the_timetable(CasePageFixture fixture) {
+    CaseView view =
+        fixture
+            .with(
+                new DelayEvent.DelayStarted(
+                    "review-1",
+                    DelayKind.INQUEST,
+                    LocalDate.of(2026, 3, 2),
+                    LocalDate.of(2026, 6, 1),
+                    Map.of(DelayEvent.REASON, new Value.Text("The <coroner> asked."))))
+            .view();
+
+    assertThat(html(view, page(view, null)))
+        .contains(
+            "Delayed for an inquest</h2>",
+            "The &lt;coroner&gt; asked.",
+            "1 June 2026",
+            "Change or end the delay")
+        .doesNotContain("cd-timetable");
   }
 }

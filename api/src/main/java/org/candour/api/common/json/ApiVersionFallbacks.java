@@ -21,6 +21,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryFlag;
@@ -98,6 +99,15 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   fallbackTo(CorrectionEvent.Corrected.class)),
               Map.entry(
                   ReviewEvent.CaseSetAside.class, fallbackTo(CorrectionEvent.Corrected.class)),
+              Map.entry(
+                  DelayEvent.DelayStarted.class,
+                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  DelayEvent.DelayReviewed.class,
+                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  DelayEvent.DelayEnded.class,
+                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
               Map.entry(
                   ReviewEvent.CasePassedOn.class,
                   new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),

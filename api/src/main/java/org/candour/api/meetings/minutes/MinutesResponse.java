@@ -1,6 +1,7 @@
 package org.candour.api.meetings.minutes;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
@@ -41,7 +42,7 @@ public record MinutesResponse(
       long place, Instant at, String chair, Optional<Instant> confirmed, Optional<String> hash) {}
 
   /** A person who may be asked to confirm the minutes. */
-  public record ConfirmerResponse(String person, String name) {}
+  public record ConfirmerResponse(String person, String name, Optional<LocalDate> awayUntil) {}
 
   /**
    * A section of the minutes.
@@ -90,7 +91,7 @@ public record MinutesResponse(
         view.canEdit(),
         view.confirms(),
         view.chairs().stream()
-            .map(person -> new ConfirmerResponse(person.id(), person.name()))
+            .map(person -> new ConfirmerResponse(person.id(), person.name(), person.awayUntil()))
             .toList());
   }
 

@@ -2,7 +2,9 @@ package org.candour.api.reporting.board;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
@@ -10,9 +12,14 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.problem.Problems;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
+import org.candour.application.reporting.late.LateListService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
@@ -26,6 +33,15 @@ import org.jspecify.annotations.Nullable;
 public class BoardOverviewResource extends AbstractResource {
 
   @Inject BoardOverviewService boardOverviewService;
+  @Inject LateListService lateListService;
+
+  @GET
+  @Path("late")
+  @Produces(MediaType.APPLICATION_JSON)
+  public LateListResponse late() {
+    return LateListResponse.of(
+        lateListService.list(user()).orElseThrow(ProblemException::notFound));
+  }
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
@@ -52,6 +68,26 @@ public class BoardOverviewResource extends AbstractResource {
   public Response pdf(
       @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
     return DownloadResponses.pdf(paper(year, purpose));
+  }
+
+  @POST
+  @Path("paper")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response withChairText(JsonRequest json) {
+    TenantUser user = caller().user();
+    String text = json.optionalNarrative(BoardOverviewService.CHAIR_TEXT).orElse("");
+    boolean word = json.flag("word");
+    json.validate();
+    Outcome<GeneratedPaper> outcome = boardOverviewService.paperWith(user, text);
+    if (outcome instanceof Outcome.Done<GeneratedPaper> done) {
+      return word ? DownloadResponses.word(done.result()) : DownloadResponses.pdf(done.result());
+    }
+    if (outcome instanceof Outcome.Refused<GeneratedPaper> refused) {
+      return Problems.toResponse(Problems.refused(refused.reasons())).build();
+    }
+    throw ProblemException.notFound();
   }
 
   @GET

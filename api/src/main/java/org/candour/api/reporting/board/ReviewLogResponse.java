@@ -24,7 +24,8 @@ public record ReviewLogResponse(String year, String coverage, List<EntryResponse
       String endorsement,
       Optional<Boolean> onTime,
       Optional<LocalDate> signedOff,
-      Optional<LocalDate> published) {}
+      Optional<LocalDate> published,
+      Optional<LocalDate> withdrawn) {}
 
   static ReviewLogResponse of(ReviewLog log) {
     return new ReviewLogResponse(
@@ -46,6 +47,7 @@ public record ReviewLogResponse(String year, String coverage, List<EntryResponse
         entry.endorsement(),
         review.limit().flatMap(FirstLimit::onTime),
         review.signedOff(),
-        review.published());
+        review.published(),
+        review.route().withdrawn());
   }
 }

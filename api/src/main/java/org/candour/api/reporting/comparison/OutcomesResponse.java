@@ -112,7 +112,7 @@ public record OutcomesResponse(
 
   public record TimeTaken(Optional<Long> reached, Optional<Long> medianDays) {
     static TimeTaken of(Elapsed elapsed) {
-      return new TimeTaken(shown(elapsed.reached()), elapsed.median());
+      return new TimeTaken(shown(elapsed.reached()), elapsed.roundedMedian());
     }
 
     static TimeTaken afterDecision(

@@ -58,7 +58,7 @@ public record PartnershipComparisonResponse(LocalDate from, LocalDate to, List<R
               WireCodes.of(stage),
               new Days(
                   Shown.of(days.reached()),
-                  Shown.of(days.median().orElseThrow()),
+                  Shown.of(days.roundedMedian().orElseThrow()),
                   Shown.of(days.fourInFive().orElseThrow())));
         }
       }

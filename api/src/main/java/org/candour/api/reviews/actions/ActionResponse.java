@@ -43,7 +43,10 @@ public record ActionResponse(
     Optional<Value> checkMethod,
     List<ImpactCheckResponse> checks,
     Optional<String> type,
-    boolean committed)
+    boolean committed,
+    LocalDate firstDue,
+    LocalDate overdueAfter,
+    Optional<Value> movedBecause)
     implements JsonResponse {
 
   /** The result of a check of whether practice changed. */
@@ -95,6 +98,9 @@ public record ActionResponse(
                         check.sequence(), check.when(), check.result(), check.evidence()))
             .toList(),
         view.type().map(Option::id),
-        action.acceptedAt().isPresent());
+        action.acceptedAt().isPresent(),
+        action.dates().first(),
+        action.dates().binding(),
+        action.movedBecause());
   }
 }

@@ -9,6 +9,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Map;
+import java.util.Set;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
@@ -34,15 +35,19 @@ public class ActionsResource extends AbstractResource {
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("which") @DefaultValue("open") String which,
       @QueryParam("text") @DefaultValue("") String text,
+      @QueryParam("imported") @DefaultValue("false") String imported,
       @QueryParam("page") @Nullable String page) {
     if (!WHICH.containsKey(which)) {
       throw InvalidRequestException.of(
           "which", "“which” must be one of " + String.join(", ", WHICH.keySet()) + ".");
     }
-    return ActionsResponse.of(
-        actionService.list(
-            caller().user(),
-            new ActionSearchCriteria(agency, type, WHICH.get(which), text),
-            QueryParams.page(page)));
+    if (!Set.of("true", "false").contains(imported)) {
+      throw InvalidRequestException.of("imported", "“imported” must be true or false.");
+    }
+    ActionSearchCriteria criteria = new ActionSearchCriteria(agency, type, WHICH.get(which), text);
+    int number = QueryParams.page(page);
+    return Boolean.parseBoolean(imported)
+        ? ActionsResponse.of(actionService.listWithImported(caller().user(), criteria, number))
+        : ActionsResponse.of(actionService.list(caller().user(), criteria, number));
   }
 }

@@ -4,7 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.engine.documents.CommentTask;
+import org.candour.application.common.store.progress.OpenTaskItem;
+import org.candour.engine.tasks.Task;
 
 /** The drafts that the caller has to comment on, or whose comments they have to answer. */
 public record CommentTasksResponse(List<TaskResponse> tasks) implements JsonResponse {
@@ -14,21 +15,27 @@ public record CommentTasksResponse(List<TaskResponse> tasks) implements JsonResp
       String review,
       String document,
       String name,
-      CommentTask.Kind kind,
+      Kind kind,
       Optional<LocalDate> closes) {}
 
-  static CommentTasksResponse of(List<CommentTask> tasks) {
+  /** What the caller has to do. */
+  public enum Kind {
+    COMMENT,
+    ANSWER_COMMENTS
+  }
+
+  static CommentTasksResponse of(List<OpenTaskItem> items) {
     return new CommentTasksResponse(
-        tasks.stream()
-            .map(
-                task ->
-                    new TaskResponse(
-                        task.reference(),
-                        task.review(),
-                        task.document(),
-                        task.name(),
-                        task.kind(),
-                        task.closes()))
-            .toList());
+        items.stream().map(item -> response(item.reference(), item.task())).toList());
+  }
+
+  private static TaskResponse response(String reference, Task task) {
+    return new TaskResponse(
+        reference,
+        task.review(),
+        task.step(),
+        task.name(),
+        task.kind() == Task.Kind.COMMENT ? Kind.COMMENT : Kind.ANSWER_COMMENTS,
+        task.lastDay());
   }
 }

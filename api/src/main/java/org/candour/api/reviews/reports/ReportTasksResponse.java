@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.engine.reports.ReportTask;
+import org.candour.application.reviews.reports.ReportTask;
 
 /** The reports that the caller has to sign off or change. */
 public record ReportTasksResponse(List<TaskResponse> tasks) implements JsonResponse {

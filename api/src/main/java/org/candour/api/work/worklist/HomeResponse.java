@@ -59,9 +59,7 @@ public record HomeResponse(
             .toList(),
         OpenTaskResponse.all(view.tasks().undated()),
         OpenTaskResponse.all(
-            view.pending().approvals().stream()
-                .filter(listed -> listed.task().kind().isStep())
-                .toList()),
+            view.approvals().stream().filter(listed -> listed.task().kind().isStep()).toList()),
         reviews.total(),
         reviews.pastLimit(),
         reviews.overdueReturns(),

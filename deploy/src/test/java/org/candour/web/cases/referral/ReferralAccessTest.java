@@ -25,6 +25,7 @@ import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.retention.RetentionView;
+import org.candour.application.reporting.late.LateItem;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -226,5 +227,20 @@ class ReferralAccessTest {
     ReferralForm form =
         ReferralForm.of(director.framework().pathway("appraisal").orElseThrow(), director, answers);
     return done(desk.casework.cases().refer(director.user(), form.command(), CommandOptions.now()));
+  }
+
+  @Test
+  void a_waiting_referral_is_listed_as_late_once_its_first_limit_passes() {
+    desk.changePolicy(
+        "write: { duty: Report written, who: manager,",
+        "write: { decision: Outcome, if they disagree: not set, options: { review: Review, stop: No review }, within: 5 days, of: referral, who: manager,");
+    String reference = desk.sent("A fall.");
+    assertThat(desk.casework.late().list(desk.user("mo")).orElseThrow().items()).isEmpty();
+
+    desk.waitDays(10);
+
+    assertThat(desk.casework.late().list(desk.user("mo")).orElseThrow().items())
+        .map(LateItem::reference)
+        .containsExactly(reference);
   }
 }

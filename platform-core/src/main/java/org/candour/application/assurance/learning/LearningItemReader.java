@@ -196,7 +196,7 @@ record LearningItemReader(RequestContext request) {
             action ->
                 new LearningItem.Action(
                     action.description().displayText(),
-                    agency(action.agency()),
+                    action.ownerIn(request.caller().framework().register()),
                     action.state().displayText(),
                     text(action.outcome().or(action::progress).flatMap(ActionStatus.Update::text)),
                     action.latestCheck().map(ActionImpact.Check::result),

@@ -1,5 +1,6 @@
 package org.candour.application.assurance.scrutiny;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,12 +10,17 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.scrutiny.AuditedDecision;
 
@@ -124,15 +130,51 @@ record SampledCase(
     return deadlines().stream().anyMatch(due -> due.state() == StepDeadline.State.MET_LATE);
   }
 
-  /** Whether the auditor wrote in the review or attended one of its decisions. */
+  /**
+   * Whether the auditor wrote in the review, attended a decision, or had a response recorded for
+   * them.
+   */
   boolean tookPart() {
     return loaded.journal().entries().stream()
         .filter(entry -> !(entry.event() instanceof ScrutinyAuditEvent))
         .anyMatch(
             entry ->
                 entry.metadata().by().person().equals(request.person())
+                    || wasRecordedForAuditor(entry)
                     || entry.event().basedOnSitting().stream()
                         .flatMap(sitting -> sitting.present().stream())
                         .anyMatch(attendee -> attendee.person().equals(request.person())));
+  }
+
+  /** A response that another person recorded is that of whoever held the role on the day. */
+  private boolean wasRecordedForAuditor(JournalEntry entry) {
+    if (entry.event() instanceof DecisionEvent.DecisionMade made
+        && made.agreedBy().stream().anyMatch(each -> each.person().equals(request.person()))) {
+      return true;
+    }
+    if (!entry.effective()
+        || ReviewJournalIndex.outcomeOf(entry.event()).isEmpty()
+        || entry.event().basedOnSitting().isPresent()) {
+      return false;
+    }
+    Owner.ResolutionContext seats =
+        request
+            .caller()
+            .framework()
+            .seats(request.data().appointments().at(request.now()), loaded.assessment().facts());
+    LocalDate day = entry.metadata().happened().day();
+    return ReviewStepKey.from(entry.event())
+        .flatMap(
+            key ->
+                loaded
+                    .assessment()
+                    .review(key.review())
+                    .flatMap(review -> review.type().step(key.step())))
+        .map(Step::owner)
+        .filter(
+            owner ->
+                owner.isHeldBy(request.person(), day, seats)
+                    && !owner.isHeldBy(entry.metadata().by().person(), day, seats))
+        .isPresent();
   }
 }

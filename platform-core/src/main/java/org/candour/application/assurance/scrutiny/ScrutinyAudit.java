@@ -261,9 +261,9 @@ record ScrutinyAudit(
   }
 
   private String progress(ActionStatus action) {
-    if (action.state().isOpen()) {
-      boolean overdue = action.by().isBefore(LondonTime.dayOf(request.now()));
-      return (overdue ? "overdue since " : "due ") + LondonTime.format(action.by());
+    if (action.state().isOutstanding()) {
+      boolean overdue = action.isOverdue(LondonTime.dayOf(request.now()));
+      return (overdue ? "overdue since " : "due ") + LondonTime.format(action.dates().binding());
     }
     if (action.state().waits()) {
       return "awaiting sign-off";

@@ -1,6 +1,7 @@
 package org.candour.application.assurance.scrutiny;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,13 +188,20 @@ public record ScrutinyReport(
     outline.add(
         SectionedDocument.Section.headed("summary", "Summary")
             .withText(ReportText.plain(summary())));
+    if (verdicts().isPresent()) {
+      Collections.reverse(outline);
+    }
     for (String id : IDS) {
       Section section = section(id);
       outline.add(
           SectionedDocument.Section.headed(id, section.heading())
               .with(
                   switch (id) {
-                    case SAMPLE -> List.of(asTable(section));
+                    case SAMPLE ->
+                        verdicts().isEmpty()
+                            ? List.of(asTable(section))
+                            : List.of(
+                                asTable(section), new Passage.Note(SamplingFrame.NOT_AUDITABLE));
                     case FINDINGS -> findings.passages();
                     case CONCLUSIONS -> conclusions.passages();
                     default -> asParagraphs(section);
@@ -254,12 +262,13 @@ public record ScrutinyReport(
   private String summary() {
     int recommendations = written(section(RECOMMENDATIONS)).size();
     return Stream.of(
+            verdicts(),
             Optional.of(
                 share(WorksheetTotals.AUDITED)
                     .flatMap(share -> total(WorksheetTotals.SAMPLE))
                     .map(sample -> "The sample was " + sample + ".")
                     .orElse("There were no decided reviews to audit.")),
-            Optional.of(SamplingFrame.NOT_AUDITABLE),
+            Optional.of(SamplingFrame.NOT_AUDITABLE).filter(note -> verdicts().isEmpty()),
             share(WorksheetTotals.AUDITED)
                 .map(share -> "The audit covered " + share + " in the sample."),
             share(WorksheetTotals.ON_TIME)
@@ -278,6 +287,28 @@ public record ScrutinyReport(
                     + "."))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(" "));
+  }
+
+  /** Empty if no case was audited, or the report was submitted without these totals. */
+  private Optional<String> verdicts() {
+    return share(WorksheetTotals.AGREED)
+        .map(
+            agreed -> {
+              List<String> clauses =
+                  new ArrayList<>(List.of("fully agreed with the decision in " + agreed));
+              number(WorksheetTotals.PARTLY_AGREED)
+                  .map("partly agreed in "::concat)
+                  .ifPresent(clauses::add);
+              number(WorksheetTotals.DISAGREED)
+                  .map("disagreed in "::concat)
+                  .ifPresent(clauses::add);
+              return "The auditor " + Sentence.and(clauses) + ".";
+            });
+  }
+
+  /** Returns the first number of a total such as "4 of 5", unless it is zero. */
+  private Optional<String> number(String label) {
+    return total(label).map(text -> text.split(" ", 2)[0]).filter(number -> !number.equals("0"));
   }
 
   /** Returns a total as a phrase, such as "4 of 5 cases", without the note that may follow it. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -21,6 +22,9 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
   // Submitted reports store these labels, and their summaries find the totals by them.
   static final String SAMPLE = "Sample";
   static final String AUDITED = "Cases audited";
+  static final String AGREED = "Decisions that the auditor fully agreed with";
+  static final String PARTLY_AGREED = "Decisions that the auditor partly agreed with";
+  static final String DISAGREED = "Decisions that the auditor disagreed with";
   static final String SAME_BLIND = "Same decision reached blind";
   static final String ON_TIME = "Decided within the time limit";
 
@@ -59,6 +63,9 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
                     : ". "
                         + leftOut
                         + " left out, because of a conflict of interest or because the record was no longer available")));
+    addShare(lines, AGREED, done, verdict("agree"));
+    addShare(lines, PARTLY_AGREED, done, verdict("partly"));
+    addShare(lines, DISAGREED, done, verdict("disagree"));
     addShare(lines, "Cases in which the auditor had taken part", done, SampledCase::tookPart);
     addShare(
         lines,
@@ -70,19 +77,19 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
         ON_TIME,
         done.stream().filter(sampled -> !sampled.deadlines().isEmpty()).toList(),
         sampled -> !sampled.wasLate());
-    for (PathwayQuestion question : ScrutinyRules.worksheet(type)) {
+    for (PathwayQuestion question : ScrutinyRules.of(type).questions()) {
       Field field = question.field();
       if (!done.isEmpty()
           && (field.kind() == FieldKind.CHOICE || field.kind() == FieldKind.YES_NO)) {
-        lines.add(
-            new Section.Line(
-                field.id().equals(ScrutinyRules.VERDICT_ID)
-                    ? "Auditor’s view of the decision"
-                    : field.label(),
-                tally(field, done)));
+        lines.add(new Section.Line(field.label(), tally(field, done)));
       }
     }
     return lines;
+  }
+
+  private static Predicate<SampledCase> verdict(String option) {
+    return sampled ->
+        new Value.Choice(option).equals(sampled.answers().get(ScrutinyRules.VERDICT_ID));
   }
 
   private static void addShare(

@@ -13,10 +13,9 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.RecurringDutyCalculator;
-import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
-import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -28,7 +27,6 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
-import org.candour.engine.meetings.RecurringObligation;
 import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
 
@@ -74,7 +72,7 @@ record WorkspaceBuilder(RequestContext request) {
       Optional<BodyView> body =
           bodies.computeIfAbsent(
               duty.body().orElse(BodyFile.NO_BODY), id -> calculator.of(request.person(), id));
-      Optional<LocalDate> due = body.flatMap(view -> nextDue(view, duty));
+      Optional<LocalDate> due = body.flatMap(view -> view.due(duty.id()));
       if (due.isEmpty()) {
         continue;
       }
@@ -99,14 +97,6 @@ record WorkspaceBuilder(RequestContext request) {
             .thenComparing(task -> task.kind() != ScrutinyWorkspace.TaskKind.AUDIT)
             .thenComparing(ScrutinyWorkspace.Task::kind));
     return tasks;
-  }
-
-  private static Optional<LocalDate> nextDue(BodyView body, RecurringDuty duty) {
-    return body.obligations(duty.id()).stream()
-        .map(RecurringObligation::expected)
-        .filter(ExpectedOccurrence::open)
-        .map(ExpectedOccurrence::by)
-        .min(Comparator.naturalOrder());
   }
 
   private ScrutinyWorkspace.Task auditTask(
@@ -154,18 +144,16 @@ record WorkspaceBuilder(RequestContext request) {
             .map(ScrutinyAuditView::reference)
             .toList();
     List<ScrutinyWorkspace.Task> tasks = new ArrayList<>();
-    lists
-        .firstTasks(scope, new AssignedActionQuery(lists.request()), MAX_TASKS_READ)
-        .rows()
-        .stream()
-        .filter(row -> !row.reference().isEmpty())
-        .forEach(
-            row ->
-                tasks.add(
-                    caseTask(
-                        row.reference(),
-                        row.stepName(),
-                        Optional.of(LondonTime.lastDay(row.dueBefore())))));
+    new OwnWork(lists.request(), scope)
+        .first(MAX_TASKS_READ).rows().stream()
+            .filter(row -> !row.reference().isEmpty())
+            .forEach(
+                row ->
+                    tasks.add(
+                        caseTask(
+                            row.reference(),
+                            row.stepName(),
+                            Optional.of(LondonTime.lastDay(row.dueBefore())))));
 
     new TaskQuery(request, scope)
         .undated(true, MAX_TASKS_READ).rows().stream()

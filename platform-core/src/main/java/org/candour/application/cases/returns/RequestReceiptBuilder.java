@@ -93,11 +93,7 @@ final class RequestReceiptBuilder {
   private RequestReceipt.Delivery delivery(String agency, Optional<PendingTask> task) {
     Respondents respondents = finder.of(agency);
     boolean sends = emailsSent() && task.isPresent();
-    List<PersonId> recipients =
-        sends
-            ? new TaskRecipients(context, loaded.caseFile(), loaded.assessment())
-                .of(task.orElseThrow())
-            : List.of();
+    List<PersonId> recipients = sends ? recipients(task.orElseThrow()) : List.of();
     if (sends
         && respondents.people().stream()
             .noneMatch(contact -> recipients.contains(contact.person()))) {
@@ -125,5 +121,13 @@ final class RequestReceiptBuilder {
     if (invitedNow.add(invitee)) {
       new ContactEnroller(context, false).inviteAgain(agency, invitee);
     }
+  }
+
+  private List<PersonId> recipients(PendingTask owed) {
+    TaskRecipients recipients = new TaskRecipients(context, loaded.caseFile(), loaded.assessment());
+    return loaded.derived().tasks().stream()
+        .filter(task -> task.code().equals(owed.code()))
+        .flatMap(task -> recipients.of(task).stream())
+        .toList();
   }
 }

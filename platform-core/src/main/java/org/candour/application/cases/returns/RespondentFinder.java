@@ -38,7 +38,7 @@ final class RespondentFinder {
     this.contacts = new AgencyContacts(request);
   }
 
-  /** The business unit and the scrutineer are left out, since they cannot write a return. */
+  /** The business unit, the scrutineer and an independent chair never owe a return. */
   Respondents of(String agency) {
     Optional<PersonId> lead = Engine.access(loaded.caseFile()).representativesOf(agency).contact();
     List<OrganisationContact> all = contacts.of(agency);
@@ -46,6 +46,7 @@ final class RespondentFinder {
         all.stream()
             .filter(contact -> !contact.invited())
             .filter(contact -> authority.partnershipWidePost(contact.person()).isEmpty())
+            .filter(contact -> !authority.isIndependentChair(contact.person()))
             .filter(contact -> access.apply(contact.person()).open())
             .sorted(Comparator.comparing(contact -> !lead.equals(Optional.of(contact.person()))))
             .toList(),

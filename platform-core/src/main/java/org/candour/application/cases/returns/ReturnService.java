@@ -138,8 +138,9 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
     return Optional.of(
         new PendingReturnApproval(
             new ReturnLocator(reference, row.of().review(), row.of().step(), row.of().agency()),
-            reference + ": " + status,
-            manager || handedBack));
+            status,
+            manager || handedBack,
+            row.at()));
   }
 
   private static String statusForAuthor(RequestContext request, ReturnApprovalRow row) {

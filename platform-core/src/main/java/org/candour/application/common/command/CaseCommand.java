@@ -7,6 +7,7 @@ public sealed interface CaseCommand extends Command
         ContactCommand,
         CorrectionCommand,
         DecisionCommand,
+        DelayCommand,
         FamilyCommand,
         ProgressCommand,
         ReviewCommand,

@@ -1,6 +1,7 @@
 package org.candour.application.common.command;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -16,6 +17,17 @@ public sealed interface ProgressCommand extends CaseCommand {
   @Stored("SendNotice")
   @CommandLabel("Email a notice")
   record SendNotice(String review, String step) implements ProgressCommand {}
+
+  /**
+   * Deals with several notices, or with none if any is refused.
+   *
+   * @param emailed the steps to send by email
+   * @param told the steps whose recipients the user has told another way
+   */
+  @Stored("SendNotices")
+  @CommandLabel("Send notices")
+  record SendNotices(String review, List<String> emailed, List<String> told)
+      implements ProgressCommand {}
 
   @Stored("DoStep")
   @CommandLabel("Complete a task")

@@ -3,6 +3,7 @@ package org.candour.application.common.disclosure;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.identifiers.IdentifierMatch;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 
@@ -12,7 +13,7 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
  *
  * @param record the case or matter that holds it; empty if a body's journal does
  * @param meeting the meeting that it belongs to, if any
- * @param matches empty if the match is inside an attached file
+ * @param matches those in the text, and the first few in its file
  * @param withheld whether it is kept from outsiders meanwhile
  */
 public record ReferredText(
@@ -28,5 +29,19 @@ public record ReferredText(
     boolean withheld) {
   public String id() {
     return task.subject() + "." + task.sequence() + "." + task.caseId();
+  }
+
+  ReferredText plus(List<IdentifierMatch> more) {
+    return new ReferredText(
+        task,
+        record,
+        meeting,
+        where,
+        author,
+        day,
+        matched,
+        file,
+        Stream.concat(matches.stream(), more.stream()).toList(),
+        withheld);
   }
 }

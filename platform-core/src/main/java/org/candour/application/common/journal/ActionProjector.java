@@ -42,7 +42,7 @@ record ActionProjector(CaseFile caseFile, Assessment assessment) {
         review.map(found -> found.type().id()).orElse(""),
         action.agency(),
         action.person(),
-        action.by(),
+        action.dates().binding(),
         action.state(),
         review.map(
             found -> new ActionRow.Source(found.review(), found.version(), entries(action))));

@@ -172,7 +172,8 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
     Assessment assessment = derived.assessment();
     new ActionProjector(derived.caseFile(), assessment).write(tx, partnership, row.id());
     if (!row.status().equals(OPEN)
-        || assessment.plan().actions().stream().anyMatch(action -> action.state().isOpen())) {
+        || assessment.plan().actions().stream()
+            .anyMatch(action -> action.state().isOutstanding())) {
       tx.repository(SummaryRepository.class)
           .put(
               partnership,

@@ -69,7 +69,8 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         fit(progress.phase().orElse("")),
         NationalDeadline.of(review, assessment, progress.clock()).map(NationalDeadline::due),
         review.steps().stream()
-            .anyMatch(step -> step.doneOutside() && review.type().asksForReturn(step.step())));
+            .anyMatch(step -> step.doneOutside() && review.type().asksForReturn(step.step())),
+        review.delay());
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {

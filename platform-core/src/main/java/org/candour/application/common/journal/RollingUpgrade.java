@@ -8,6 +8,7 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -35,6 +36,9 @@ public final class RollingUpgrade {
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
       Set.of(
           ReviewEvent.CasePassedOn.class,
+          DelayEvent.DelayStarted.class,
+          DelayEvent.DelayReviewed.class,
+          DelayEvent.DelayEnded.class,
           FurtherReferralEvent.ReferralAdded.class,
           FurtherReferralEvent.PersonReferred.class,
           FurtherReferralEvent.FactsReferred.class,

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.AnswerMeanings;
@@ -33,6 +34,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ public final class CaseLoader {
   private final PartnershipData data;
   private final Map<String, LoadedCase> cases = new HashMap<>();
 
+  private final Map<String, AssessedCase> files = new HashMap<>();
   private final Map<String, CaseAndListing> listings = new HashMap<>();
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
@@ -64,25 +67,53 @@ public final class CaseLoader {
   /** Loads a case, caching it until it is written to. */
   public LoadedCase load(String caseId, Instant now) {
     return cases.computeIfAbsent(
-        caseId, id -> loaded(id, cache.load(partnership, id, tx.journals()), now));
+        caseId,
+        id -> new LoadedCase(read(id, () -> cache.load(partnership, id, tx.journals())), now));
   }
 
   /** Loads a case from its row, which is faster if the journal is in the shared cache. */
   public LoadedCase load(CaseRow row, Instant now) {
-    return written.contains(row.id())
-        ? load(row.id(), now)
-        : cases.computeIfAbsent(
-            row.id(), id -> loaded(id, cache.load(partnership, row, tx.journals()), now));
+    return cases.computeIfAbsent(row.id(), id -> new LoadedCase(read(row), now));
   }
 
-  private LoadedCase loaded(String id, StoredJournal sealed, Instant now) {
-    List<StoredValue> values = tx.journals().values(partnership, id);
-    AssessedCase shared =
-        assessments.get(
-            new JournalKey(partnership, id),
-            inputs(sealed.head(), values),
-            () -> JournalReader.withPersonalValues(sealed.entries(), values));
-    return new LoadedCase(shared, now);
+  /** Loads a case without assessing it. */
+  public CaseFile file(CaseRow row) {
+    LoadedCase loaded = cases.get(row.id());
+    return loaded == null ? read(row).caseFile() : loaded.caseFile();
+  }
+
+  /** Reads together the cases that are about to be loaded. The transaction holds them all. */
+  public void readAhead(Collection<CaseRow> rows) {
+    List<CaseRow> unread =
+        rows.stream()
+            .filter(row -> !files.containsKey(row.id()) && !written.contains(row.id()))
+            .distinct()
+            .toList();
+    Map<String, StoredJournal> journals = cache.loadAll(partnership, unread, tx.journals());
+    Map<String, List<StoredValue>> values = valuesOf(unread);
+    journals.forEach(
+        (id, journal) -> files.put(id, shared(id, journal, values.getOrDefault(id, List.of()))));
+  }
+
+  private AssessedCase read(CaseRow row) {
+    return read(
+        row.id(),
+        () ->
+            written.contains(row.id())
+                ? cache.load(partnership, row.id(), tx.journals())
+                : cache.load(partnership, row, tx.journals()));
+  }
+
+  private AssessedCase read(String caseId, Supplier<StoredJournal> sealed) {
+    return files.computeIfAbsent(
+        caseId, id -> shared(id, sealed.get(), tx.journals().values(partnership, id)));
+  }
+
+  private AssessedCase shared(String id, StoredJournal sealed, List<StoredValue> values) {
+    return assessments.get(
+        new JournalKey(partnership, id),
+        inputs(sealed.head(), values),
+        () -> JournalReader.withPersonalValues(sealed.entries(), values));
   }
 
   /** Returns what was already derived from exactly this journal in this transaction, if any. */
@@ -130,6 +161,7 @@ public final class CaseLoader {
   public void markChanged(String caseId) {
     written.add(caseId);
     cases.remove(caseId);
+    files.remove(caseId);
     listings.remove(caseId);
   }
 

@@ -30,7 +30,8 @@ import org.candour.proof.ByteString;
  */
 public record CommandContext(RequestContext request, CommandOptions options, FileTexts fileTexts) {
   /** The id of the answer that stores the reason for overriding a rule. */
-  private static final String WHY = "why";
+  /** The answer that holds the reason given with a command. */
+  public static final String WHY = "why";
 
   public CommandContext(RequestContext request, CommandOptions options) {
     this(request, options, FileTexts.NONE);

@@ -59,6 +59,7 @@ public final class ListRows {
    *
    * @param initials the initials of the case's subject; empty while no name is known
    * @param subject the subject's name for the business unit, otherwise the initials
+   * @param overdueFrom its earliest missed deadline; a target date is never one
    * @param reviews the progress of the reviews that the user may see
    * @param found what matched the search; empty for a match by reference or if there was no search
    */
@@ -69,6 +70,7 @@ public final class ListRows {
       String status,
       EventTime received,
       Optional<Instant> nextDue,
+      Optional<Instant> overdueFrom,
       String initials,
       String subject,
       List<ReviewLine> reviews,
@@ -76,6 +78,11 @@ public final class ListRows {
     /** Whether it was opened by mistake or passed on, so that its reviews' stages would mislead. */
     public boolean wasClosedEarly() {
       return status.equals(JournalWriter.MISTAKE) || wasPassedOn();
+    }
+
+    /** Returns the date that a list shows: a missed deadline comes before an older target. */
+    public Optional<Instant> listedDue() {
+      return overdueFrom.or(() -> nextDue);
     }
 
     public boolean wasPassedOn() {
@@ -382,7 +389,7 @@ public final class ListRows {
   public record Tasks(long overdue, long dueThisWeek, Page<WorkRow> due) {}
 
   /** A pending request for access to a case. */
-  public record RequestRow(String reference, String name, EventTime asked) {}
+  public record RequestRow(String reference, String name, EventTime asked, String subject) {}
 
   /**
    * One user's work list.

@@ -10,6 +10,7 @@ import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.validation.Strictness;
@@ -40,6 +41,11 @@ public interface PolicyTextService {
   default BundledUpdate bundledUpdate(
       PartnershipId partnership, PolicyOrigin since, PolicyText policy) {
     throw new IllegalArgumentException("No framework is bundled for " + partnership);
+  }
+
+  /** Returns the rules that rest on an interpretation for the partnership to confirm. */
+  default List<Rule> rulesToConfirm(Framework framework) {
+    return List.of();
   }
 
   /** Returns the templates for new partnerships. */

@@ -50,7 +50,8 @@ final class SharedJournalCache {
         key, subject, PartnershipData.StoredJournal.empty(), journals.of(partnership, id));
   }
 
-  private PartnershipData.StoredJournal extend(
+  /** Adds entries to a journal, and keeps the result. */
+  PartnershipData.StoredJournal extend(
       JournalKey key,
       JournalSubject subject,
       PartnershipData.StoredJournal known,

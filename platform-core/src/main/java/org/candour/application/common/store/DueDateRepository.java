@@ -29,7 +29,8 @@ public interface DueDateRepository {
   long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long maximum);
 
   /** The earliest deadline that the user may see in each of these cases, by case id. */
-  Map<String, Instant> earliest(PartnershipId partnership, AccessScope scope, List<String> caseIds);
+  Map<String, Instant> earliest(
+      PartnershipId partnership, AccessScope scope, DueFilter filter, List<String> caseIds);
 
   /**
    * Returns page {@code number} (from 1) of 25 deadlines with their case references, soonest first,

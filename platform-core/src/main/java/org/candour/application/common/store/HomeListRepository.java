@@ -20,6 +20,8 @@ public interface HomeListRepository {
     RETURNED_DRAFTS,
 
     DISCLOSURE_TASKS,
+    MEETINGS_TO_PUBLISH,
+    MEETING_RECORDS,
     MINUTES,
     OPEN_ACTIONS,
     IMPORTED_HISTORY,

@@ -3,6 +3,7 @@ package org.candour.application.common.store;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewTimeliness;
 
@@ -31,7 +32,8 @@ public record ReviewProgressRow(
     Optional<ReviewTimeliness> timeliness,
     String phaseName,
     Optional<LocalDate> nationalDue,
-    boolean returnsOutside) {
+    boolean returnsOutside,
+    Optional<Delay> delay) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue

@@ -28,6 +28,7 @@ import org.candour.domain.journal.MinutesEvent.MinutesSent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.MinutesConfirmers;
 import org.candour.engine.meetings.MinutesStatus.Submission;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.proof.ByteString;
@@ -121,10 +122,11 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     MinutesGenerator generator =
         MinutesGenerator.of(context.request(), body, meeting, Optional.empty())
             .orElseThrow(MinutesCommandHandler::notFound);
+    List<PersonId> confirmers = views().confirmers(generator);
     PersonId chair =
         sendMinutes
             .chair()
-            .or(() -> MinutesViewBuilder.chairs(generator, context.now()).stream().findFirst())
+            .or(() -> confirmers.stream().findFirst())
             .orElseThrow(
                 () ->
                     RollbackException.refused(
@@ -147,6 +149,9 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
         .forEach(item -> answers.putIfAbsent(item.item().id(), new Value.Text("")));
     JournalEntry entry =
         new BodyJournal(context, body).add(meeting, new MinutesSent(meeting, chair, answers));
+    if (!confirmers.contains(chair)) {
+      throw RollbackException.refused(MinutesConfirmers.refusal());
+    }
     rows.keySet()
         .forEach(
             part ->

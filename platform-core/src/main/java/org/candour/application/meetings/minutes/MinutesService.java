@@ -51,19 +51,22 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static MinutesView.Waiting waiting(RequestContext request, MeetingRow row) {
+    MinutesStatus status =
+        MinutesStatus.in(
+            row.meeting(),
+            request
+                .data()
+                .withoutPersonalValues(JournalSubject.ofBody(row.body()), Ids.ofBody(row.body())));
     return new MinutesView.Waiting(
         row.body(),
         request.bodyName(row.body()),
         row.meeting(),
         row.starts(),
-        MinutesStatus.in(
-                row.meeting(),
-                request
-                    .data()
-                    .withoutPersonalValues(
-                        JournalSubject.ofBody(row.body()), Ids.ofBody(row.body())))
-            .waiting()
-            .isEmpty());
+        status.waiting().isEmpty(),
+        status
+            .last()
+            .map(sent -> sent.answer().map(MinutesStatus.ChairResponse::at).orElse(sent.at()))
+            .orElse(row.startsAt()));
   }
 
   /** Edits, sends, confirms or returns the minutes. */

@@ -1,6 +1,7 @@
 package org.candour.application.meetings.minutes;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
@@ -75,8 +76,8 @@ public record MinutesView(
   public record Sending(
       long sequence, Instant at, String chair, Optional<Instant> confirmed, String hash) {}
 
-  /** A person with their display name. */
-  public record Person(String id, String name) {}
+  /** A person with their display name and, if they are away, their last day of absence. */
+  public record Person(String id, String name, Optional<LocalDate> awayUntil) {}
 
   /**
    * Minutes that await a user.
@@ -84,7 +85,12 @@ public record MinutesView(
    * @param returned whether they were returned for changes, rather than awaiting confirmation
    */
   public record Waiting(
-      String body, String bodyName, String meeting, EventTime startsAt, boolean returned) {}
+      String body,
+      String bodyName,
+      String meeting,
+      EventTime startsAt,
+      boolean returned,
+      Instant since) {}
 
   /**
    * Returns a version tag that changes whenever the minutes are edited, sent, confirmed or

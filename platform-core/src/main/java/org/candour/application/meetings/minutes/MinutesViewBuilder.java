@@ -1,6 +1,6 @@
 package org.candour.application.meetings.minutes;
 
-import java.time.Instant;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,11 @@ import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView.State;
+import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MinutesConfirmers;
@@ -288,13 +290,20 @@ record MinutesViewBuilder(
   }
 
   private List<MinutesView.Person> chairs(MinutesGenerator generator) {
-    return chairs(generator, request.now()).stream()
-        .map(person -> new MinutesView.Person(person.value(), generator.name(person)))
+    return confirmers(generator).stream()
+        .map(
+            person ->
+                new MinutesView.Person(person.value(), generator.name(person), awayUntil(person)))
         .toList();
   }
 
-  static List<PersonId> chairs(MinutesGenerator generator, Instant now) {
-    return new MinutesConfirmers(generator.bodyFile(), generator.meeting()).at(now);
+  List<PersonId> confirmers(MinutesGenerator generator) {
+    return new MinutesConfirmers(generator.bodyFile(), generator.meeting())
+        .at(request.now(), person -> awayUntil(person).isPresent());
+  }
+
+  private Optional<LocalDate> awayUntil(PersonId person) {
+    return request.data().cover(person, LondonTime.dayOf(request.now())).map(CoverPeriod::until);
   }
 
   /** Returns the view and logs an access for each case shown. */

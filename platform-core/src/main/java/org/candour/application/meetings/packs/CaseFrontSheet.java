@@ -235,6 +235,15 @@ record CaseFrontSheet(
     ReviewProgress.of(review, made)
         .clock()
         .ifPresent(clock -> lines.add(new Line(clock.caption(), LondonTime.format(clock.due()))));
+    review
+        .delay()
+        .ifPresent(
+            delay ->
+                lines.add(
+                    new Line(
+                        "Delay",
+                        delay.periodText() + ". " + delay.reviewText(LondonTime.dayOf(made)),
+                        true)));
     view.nationalDeadline(review)
         .ifPresent(
             national ->

@@ -47,6 +47,14 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
         - 1;
   }
 
+  /** Whether the next part starts on this one's page. */
+  boolean runsOn(Slot slot) {
+    int next = slots.indexOf(slot) + 1;
+    return slot.place().pages() > 0
+        && next < slots.size()
+        && slots.get(next).place().first() == slot.place().first();
+  }
+
   static PackLayout of(List<PackedPart> parts, Printed printed) {
     return new PackLayout(
         printed.pages(),
@@ -70,7 +78,11 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
             slot.key(),
             Integer.toString(place.first()),
             Integer.toString(place.pages()),
-            place.unfit().map(UnprintableReason::name).orElse("-"),
+            place
+                .unfit()
+                .filter(why -> why != UnprintableReason.TRANSCRIBED)
+                .map(UnprintableReason::name)
+                .orElse("-"),
             place.marks().stream().map(String::valueOf).collect(Collectors.joining(",")),
             place.remarks().stream().sorted().map(Remark::name).collect(Collectors.joining(",")))
         + place.notes().stream()
@@ -96,7 +108,7 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
             of[4].isEmpty()
                 ? List.of()
                 : Arrays.stream(of[4].split(",", -1)).map(Integer::valueOf).toList(),
-            of[3].equals("-") ? Optional.empty() : Optional.of(UnprintableReason.valueOf(of[3])),
+            reason(of[3], Integer.parseInt(of[2])),
             of.length <= REMARKS || of[REMARKS].isEmpty()
                 ? Set.of()
                 : Arrays.stream(of[REMARKS].split(",", -1))
@@ -106,5 +118,13 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
                 .skip(NOTES)
                 .map(note -> URLDecoder.decode(note, StandardCharsets.UTF_8))
                 .toList()));
+  }
+
+  /** A transcribed file is stored with no pages and no reason, which release 1.0.0 can read. */
+  private static Optional<UnprintableReason> reason(String stored, int pages) {
+    if (!stored.equals("-")) {
+      return Optional.of(UnprintableReason.valueOf(stored));
+    }
+    return pages == 0 ? Optional.of(UnprintableReason.TRANSCRIBED) : Optional.empty();
   }
 }

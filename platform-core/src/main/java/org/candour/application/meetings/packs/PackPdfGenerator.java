@@ -31,6 +31,7 @@ import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Printed;
 import org.candour.document.pdf.PdfPrinter;
 import org.candour.document.pdf.Remark;
+import org.candour.document.pdf.SharedPages;
 import org.candour.document.worker.WorkerUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -256,7 +257,14 @@ public class PackPdfGenerator {
   }
 
   private List<Booklet.Part> withNewLayout(PartnershipId partnership, List<PackedPart> parts) {
-    return parts.stream().map(part -> part(partnership, part, 0, true)).toList();
+    return SharedPages.in(
+        parts.stream()
+            .map(
+                part ->
+                    part.use() == PackedPart.Use.LINKED
+                        ? unprinted(part, Booklet.UnprintableReason.TRANSCRIBED)
+                        : part(partnership, part, 0, true))
+            .toList());
   }
 
   /** Lays the parts out on their existing pages. A file that is not printed has no pages. */
@@ -269,7 +277,8 @@ public class PackPdfGenerator {
             slot ->
                 Optional.ofNullable(visibleParts.get(slot.key()))
                     .map(part -> withExistingLayout(partnership, part, slot.place()))
-                    .orElseGet(() -> withheldPart(slot.place().pages())))
+                    .orElseGet(() -> withheldPart(slot.place().pages()))
+                    .runningOn(layout.runsOn(slot)))
         .toList();
   }
 
@@ -278,10 +287,7 @@ public class PackPdfGenerator {
       PartnershipId partnership, PackedPart part, Booklet.Place place) {
     return place
         .unfit()
-        .map(
-            why ->
-                new Booklet.Part(
-                    part.group(), part.title(), part.from(), new Body.Unprinted(why), 0))
+        .map(why -> unprinted(part, why))
         .orElseGet(
             () ->
                 part(
@@ -303,6 +309,10 @@ public class PackPdfGenerator {
                         convert))
             .orElseGet(() -> new Body.Written(part.passages()));
     return new Booklet.Part(part.group(), part.title(), part.from(), body, pages);
+  }
+
+  private static Booklet.Part unprinted(PackedPart part, Booklet.UnprintableReason why) {
+    return new Booklet.Part(part.group(), part.title(), part.from(), new Body.Unprinted(why), 0);
   }
 
   private static Booklet.Part withheldPart(int pages) {

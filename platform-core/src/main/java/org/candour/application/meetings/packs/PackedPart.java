@@ -14,7 +14,6 @@ import org.candour.document.pdf.Passage;
  * @param from its author and date
  * @param variant how it differs from the unrestricted version; empty if it does not
  * @param passages its text; empty for a file
- * @param dispatch whether it only records that the pack was sent, which no new pack includes
  */
 record PackedPart(
     String key,
@@ -25,7 +24,17 @@ record PackedPart(
     String variant,
     List<Passage> passages,
     Optional<FileView> file,
-    boolean dispatch) {
+    Use use) {
+
+  /** What a new pack does with a part. */
+  enum Use {
+    PRINTED,
+    /** The original of a return whose answers are printed. */
+    LINKED,
+    /** It only records that the pack was sent, so it is left out. */
+    DISPATCH
+  }
+
   /** The start of the variant of a return that lacks only its restricted answers. */
   static final String WITHOUT_RESTRICTED = "without ";
 
@@ -48,11 +57,15 @@ record PackedPart(
       String variant,
       List<Passage> passages,
       Optional<FileView> file) {
-    this(key, caseId, group, title, from, variant, passages, file, false);
+    this(key, caseId, group, title, from, variant, passages, file, Use.PRINTED);
   }
 
-  PackedPart asDispatch() {
-    return new PackedPart(key, caseId, group, title, from, variant, passages, file, true);
+  PackedPart usedAs(Use other) {
+    return new PackedPart(key, caseId, group, title, from, variant, passages, file, other);
+  }
+
+  boolean dispatch() {
+    return use == Use.DISPATCH;
   }
 
   /** Whether the front sheet may quote it, apart from any restricted answers. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
@@ -11,6 +12,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
@@ -51,12 +53,18 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         .flatMap(
             step ->
                 answered(step.id(), step.rule())
-                    .map(part -> sendsPack(step) ? part.asDispatch() : part))
+                    .map(part -> sendsPack(step) ? part.usedAs(PackedPart.Use.DISPATCH) : part))
         .forEach(parts::add);
     new MergedChronology(snapshot).all().forEach(parts::add);
+    Set<Long> transcribed = transcribedOriginals();
     files.stream()
         .filter(file -> file.of().map(ReviewStepKey::review).map(this::isThisReview).orElse(true))
         .flatMap(file -> file(file).stream())
+        .map(
+            part ->
+                transcribed.contains(part.file().orElseThrow().sequence())
+                    ? part.usedAs(PackedPart.Use.LINKED)
+                    : part)
         .forEach(parts::add);
     return parts;
   }
@@ -185,6 +193,25 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
         variant,
         passages);
+  }
+
+  /** Returns the entries that attached a form whose answers were read into a return. */
+  private Set<Long> transcribedOriginals() {
+    Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
+    return journal
+        .active(ProgressEvent.StepDone.class)
+        .filter(sent -> isThisReview(sent.review()))
+        .filter(
+            sent ->
+                snapshot
+                    .review()
+                    .type()
+                    .step(sent.step())
+                    .filter(step -> !UploadedReturn.isFileOnly(sent, step))
+                    .isPresent())
+        .flatMap(sent -> UploadedReturn.of(sent, journal).stream())
+        .map(ReturnEvent.ReturnUploaded::file)
+        .collect(Collectors.toSet());
   }
 
   /** Says what an uploaded return left unanswered, or that it is all in its file. */

@@ -22,6 +22,8 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.RequestedTask;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -47,8 +49,9 @@ public record AssignmentNotifier(
       return;
     }
     List<JournalEntry> earlier = all.subList(0, all.size() - entries.size());
+    Optional<DerivedCase> previous = known.or(() -> before(earlier));
     Set<Assignment> before =
-        known.or(() -> before(earlier)).stream()
+        previous.stream()
             .flatMap(
                 then ->
                     then.tasks().stream()
@@ -64,6 +67,9 @@ public record AssignmentNotifier(
     String place = Long.toString(entries.get(entries.size() - 1).sequence());
     TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
     enqueueTasks(byNovelty.getOrDefault(true, List.of()), recipients, MailKind.YOURS, place);
+    if (tasks.stream().anyMatch(task -> !task.kind().isStep())) {
+      enqueueRequested(previous, recipients);
+    }
     FamilyContactNotifier.enqueue(context, caseId, entries);
     AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
@@ -83,10 +89,34 @@ public record AssignmentNotifier(
                 reminded((AgenciesAsked) entry.event(), continuing, recipients, entry.sequence()));
   }
 
+  /** Announces each task on a document once for each time that it is asked for. */
+  private void enqueueRequested(Optional<DerivedCase> previous, TaskRecipients recipients) {
+    Set<String> announced =
+        previous.stream()
+            .flatMap(then -> new CaseTasks(then.caseFile(), then.assessment()).requested().stream())
+            .map(RequestedTask::code)
+            .collect(Collectors.toSet());
+    for (RequestedTask request : new CaseTasks(caseFile(all), after).requested()) {
+      if (!announced.contains(request.code())) {
+        mailEnqueuer()
+            .enqueue(
+                recipients.of(request.task()),
+                MailKind.YOURS,
+                caseId,
+                DocumentMailRenderer.outboxKey(request),
+                Long.toString(request.cause().sequence()));
+      }
+    }
+  }
+
   /** A task for one subject. A duty that comes to be about another person is announced again. */
   private record Assignment(String task, String subject) {}
 
   private static List<Assignment> assignments(Task task, Assessment assessment) {
+    if (task.kind() == Task.Kind.PREPARE_REPORT) {
+      // Starting a report and finishing it are announced separately.
+      return List.of(new Assignment(task.code(), task.name()));
+    }
     return assessment
         .review(task.review())
         .flatMap(review -> review.step(task.step()))
@@ -166,10 +196,13 @@ public record AssignmentNotifier(
   }
 
   /**
-   * Notifies a body's members of an agenda item. Rescheduling the meeting keeps its items and does
-   * not notify them again.
+   * Notifies a body's members of an item that is added after they were invited. Rescheduling the
+   * meeting keeps its items and does not notify them again.
    */
   private void listed(SittingPlanned sittingPlanned, TaskRecipients recipients) {
+    Set<PersonId> invited =
+        new MeetingInvitationNotifier(mailEnqueuer())
+            .aboutToBeInvited(sittingPlanned.body(), sittingPlanned.meeting());
     PendingTask.in(after).stream()
         .filter(
             task ->
@@ -183,7 +216,9 @@ public record AssignmentNotifier(
             task ->
                 mailEnqueuer()
                     .enqueue(
-                        recipients.of(task),
+                        recipients.of(task).stream()
+                            .filter(person -> !invited.contains(person))
+                            .toList(),
                         MailKind.AGENDA,
                         caseId,
                         task.code(),

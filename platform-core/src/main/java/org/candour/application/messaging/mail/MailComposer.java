@@ -49,9 +49,12 @@ record MailComposer(MailEnqueuer context) {
         current(first, MailKind.MEETING).flatMap(new MeetingInvitationNotifier(context)::render);
     Optional<IssuedInvitationLink> joinLink =
         current(first, MailKind.INVITED).flatMap(new InvitationLinkIssuer(context)::issueFor);
+    boolean withCases =
+        meeting.filter(new MeetingInvitationNotifier(context)::announcesCases).isPresent();
     List<MailItem> items =
         meeting
             .map(MeetingMailText::invitation)
+            .map(item -> withCases ? item.withOpening(MeetingMailText.CASES) : item)
             .map(List::of)
             .or(
                 () ->
@@ -87,7 +90,9 @@ record MailComposer(MailEnqueuer context) {
                 items,
                 Stream.concat(
                         items.stream().map(MailItem::kind),
-                        joinLink.map(link -> MailKind.INVITED).stream())
+                        withCases
+                            ? Stream.of(MailKind.AGENDA)
+                            : joinLink.map(link -> MailKind.INVITED).stream())
                     .map(kind -> kind.policyText(framework))
                     .filter(text -> !text.isEmpty())
                     .distinct()

@@ -72,10 +72,6 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               CASE,
               mail -> ReturnNotifier.render(mail.row(), mail.reference(), mail.loaded())),
           about(
-              CommentNotifier::handles,
-              CASE,
-              mail -> CommentNotifier.render(mail.row(), mail.loaded())),
-          about(
               ReviewerNotifier::handles,
               CASE,
               mail -> ReviewerNotifier.render(mail.row(), mail.reference(), mail.loaded())),
@@ -84,9 +80,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               CASE,
               mail -> FamilyContactNotifier.render(mail.row(), mail.reference(), mail.loaded())),
           about(
-              ReportNotifier::handles,
+              DocumentMailRenderer::handles,
               CASE,
-              mail -> ReportNotifier.render(mail.row(), mail.reference(), mail.loaded())),
+              mail -> new DocumentMailRenderer(mail.reference(), mail.loaded()).render(mail.row())),
           about(
               PrivateNote::isNoteKey,
               CASE,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
@@ -81,6 +82,28 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
             next.occurrence());
       }
     }
+  }
+
+  /** Returns those whose invitation has yet to go, and so can tell them about the agenda. */
+  Set<PersonId> aboutToBeInvited(String body, String meeting) {
+    return messages(body, meeting).stream()
+        .filter(
+            row ->
+                row.state() == OutboxRow.State.WAITING && !InvitationRevision.of(row).isRemoval())
+        .map(OutboxRow::person)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether it invites its recipient to a meeting that has a case on its agenda. */
+  boolean announcesCases(RenderedMail.Invitation invitation) {
+    return !invitation.cancelled()
+        && invitation.kind() != RenderedMail.Invitation.Kind.REMOVED
+        && Engine.assess(
+                bodyFile(invitation.body(), invitation.uid(), journal(invitation.body())),
+                invitation.uid(),
+                context.now())
+            .filter(status -> !status.items().isEmpty())
+            .isPresent();
   }
 
   private List<OutboxRow> messages(String body, String meeting) {

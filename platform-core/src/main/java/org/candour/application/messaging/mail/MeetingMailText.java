@@ -11,6 +11,9 @@ final class MeetingMailText {
   private static final String APOLOGIES =
       "If you cannot attend, send your apologies on the meeting page and name a deputy.";
 
+  static final String CASES =
+      "Check the cases on the agenda. If you know the people involved or have worked with them, declare this before the meeting.";
+
   private MeetingMailText() {}
 
   static MailItem invitation(RenderedMail.Invitation meeting) {

@@ -21,6 +21,7 @@ import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AssignedTask;
+import org.candour.engine.validation.Authority;
 
 /**
  * Finds the notices that a case currently requires, with their email recipients and delivery
@@ -75,8 +76,20 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
                 noticeView ->
                     assigned.contains(
                         new AssignedTask(noticeView.review(), noticeView.step(), Act.DO)))
+            .map(this::withoutEmailToOwnUnit)
             .toList()
         : List.of();
+  }
+
+  /** The business unit is not asked to email a notice that would reach only itself. */
+  private NoticeView withoutEmailToOwnUnit(NoticeView notice) {
+    Authority authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.caller().inBusinessUnit()
+            && notice.canBeSent()
+            && notice.to().stream().map(Person::person).allMatch(authority::isBusinessUnit)
+        ? notice.withoutEmail()
+        : notice;
   }
 
   /** Returns the notice for a step, or empty if the step is not a currently required notice. */

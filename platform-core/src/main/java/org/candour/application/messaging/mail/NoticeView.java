@@ -72,4 +72,18 @@ public record NoticeView(
   public List<String> manualRecipients() {
     return Stream.concat(without.stream().map(Person::name), byHand.stream()).toList();
   }
+
+  NoticeView withoutEmail() {
+    return new NoticeView(
+        review,
+        step,
+        name,
+        message,
+        List.of(),
+        without,
+        byHand,
+        needsAnswers,
+        sending,
+        alreadyNotified);
+  }
 }

@@ -183,8 +183,10 @@ record PolicyRecipientMailRenderer(
             action ->
                 overdue(
                     "Action " + number,
-                    agencyName(action.agency()),
-                    action.by(),
+                    action.agency().isEmpty()
+                        ? ActionStatus.NO_SINGLE_OWNER
+                        : agencyName(action.agency()),
+                    action.dates().binding(),
                     MailItem.Link.to("Open the action", "cases", reference, "actions", number)));
   }
 

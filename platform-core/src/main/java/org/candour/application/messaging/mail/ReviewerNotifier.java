@@ -20,7 +20,11 @@ public final class ReviewerNotifier {
   public static void enqueue(
       CommandContext context, String caseId, Collection<PersonId> people, long sequence) {
     MailEnqueuer.of(context.request())
-        .enqueue(people, MailKind.YOURS, caseId, KEY_PREFIX + sequence, Long.toString(sequence));
+        .enqueue(people, MailKind.YOURS, caseId, outboxKey(sequence), Long.toString(sequence));
+  }
+
+  static String outboxKey(long sequence) {
+    return KEY_PREFIX + sequence;
   }
 
   static boolean handles(String about) {

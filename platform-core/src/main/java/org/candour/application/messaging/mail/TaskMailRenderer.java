@@ -211,7 +211,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     Predicate<PersonId> isOwner =
         person -> owners.isAssignedTo(person, action, hasAccess.test(person));
     MailItem item =
-        dueOn(action.by(), row, caseRow)
+        dueOn(action.dates().binding(), row, caseRow)
             .task(
                 "Complete action " + number,
                 MailItem.Link.to(

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.common.request.CommandContext;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
@@ -38,22 +37,20 @@ public final class TaskRecipients {
     this.access = Engine.accessChecker(caseFile, assessment);
   }
 
-  List<PersonId> of(Task task) {
+  /** A task on a document is personal, so it does not go to a covering colleague. */
+  public List<PersonId> of(Task task) {
     CaseTasks tasks = new CaseTasks(caseFile, assessment);
-    return matching(person -> tasks.isFor(task, person));
+    return matching(person -> tasks.isFor(task, person)).stream()
+        .filter(person -> task.kind().isStep() || tasks.isFor(task, person))
+        .toList();
   }
 
-  /**
-   * Returns those who act for the party that owes a step: an agency's staff, or a body's members.
-   */
-  public List<PersonId> of(PendingTask step) {
+  /** Returns the members of the body that owes a step. */
+  List<PersonId> of(PendingTask step) {
     Authority authority =
         Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
-    boolean ofAgency = step.owner() instanceof Owner.OfAgency;
-    return matching(
-        person ->
-            step.isFor(person, caseFile, authority, assessment)
-                && !(ofAgency && authority.isBusinessUnit(person)));
+
+    return matching(person -> step.isFor(person, caseFile, authority, assessment));
   }
 
   private List<PersonId> matching(Predicate<PersonId> isOwner) {

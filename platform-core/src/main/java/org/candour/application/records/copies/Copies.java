@@ -210,7 +210,11 @@ public final class Copies {
   }
 
   /** Like another case, it keeps its notes, but not the name in text that a report could quote. */
-  private void addPastReview(PastReview review, UnaryOperator<String> redaction) {
+  private void addPastReview(PastReview stored, UnaryOperator<String> redaction) {
+    PastReview review =
+        stored.continuedIn().filter(live -> live.id().equals(row.id())).isPresent()
+            ? new VisibleHistory(request).worded(stored)
+            : stored;
     PastReview redacted = review.reworded(redaction);
     for (PastItem item : review.items()) {
       if (item.tracked().filter(tracked -> tracked.in().id().equals(row.id())).isPresent()

@@ -11,7 +11,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.history.HistoryRepository;
-import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.Value;
@@ -114,7 +113,9 @@ public final class ReportQuotations {
 
   /** Returns the texts of a past review that a report may quote. */
   static Set<String> quotable(PastReview review) {
-    return Stream.concat(Stream.of(review.title()), review.items().stream().map(PastItem::text))
+    return Stream.concat(
+            Stream.of(review.title(), review.reference()),
+            review.items().stream().flatMap(item -> Stream.of(item.text(), item.notes())))
         .map(String::strip)
         .collect(Collectors.toSet());
   }

@@ -25,7 +25,7 @@ record ActionChart(Register register, Figures figures) {
   private static final String TOPIC = "Actions by agency";
   private static final String OTHERS = "Other agencies";
   private static final int MAX_AGENCIES = 7;
-  private static final List<Tone> TONES = List.of(Tone.RED, Tone.SKY, Tone.NAVY);
+  private static final List<Tone> TONES = List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY);
 
   Chart chart() {
     ActionGroups actions = figures.actions();

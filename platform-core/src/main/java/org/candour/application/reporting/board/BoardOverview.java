@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Total;
+import org.candour.application.reporting.late.LateList;
 import org.candour.document.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ReviewSummary;
@@ -17,6 +18,7 @@ import org.candour.engine.summary.ReviewSummary;
  * @param asAt the end of the chosen year, or today
  * @param meeting the next meeting at which what is waiting can be dealt with
  * @param waiting the first of the things that wait for the reader or the board
+ * @param overdueActions the overdue actions as one item, which the API adds to those that wait
  * @param moreWaiting how many more there are
  * @param changes the latest milestones of reviews that the reader can open
  * @param openActions whether the reader can open a live action that is still open
@@ -30,8 +32,10 @@ public record BoardOverview(
     ReportPeriod year,
     List<ReportPeriod> years,
     LocalDate asAt,
+    LateList late,
     Optional<Meeting> meeting,
     List<Item> waiting,
+    Optional<Item> overdueActions,
     int moreWaiting,
     List<Item> changes,
     Topics topics,
@@ -39,7 +43,8 @@ public record BoardOverview(
     boolean openActions,
     boolean openImportedActions,
     String coverage,
-    boolean sparse) {
+    boolean sparse,
+    boolean takesChairText) {
 
   /** The chart of each topic. */
   public record Topics(Chart liveReviews, Chart actions, Chart themes, Chart timeliness) {}
@@ -58,11 +63,7 @@ public record BoardOverview(
     return List.of(topics.liveReviews(), topics.actions(), topics.themes(), topics.timeliness());
   }
 
-  static String coverageOf(Figures figures) {
-    return coverageOf(figures, Optional.empty());
-  }
-
-  /** The same for figures that leave out the oldest reviews, given the first that was imported. */
+  /** Says what the totals cover, given the first review that was imported. */
   static String coverageOf(Figures figures, Optional<LocalDate> firstImported) {
     boolean imported =
         firstImported.filter(day -> !day.isAfter(figures.day())).isPresent()

@@ -7,29 +7,35 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
-import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.application.reporting.figures.Total;
+import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.document.chart.Chart;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ReviewSummary;
 
 /** Queries for the partnership overview. Agency contacts and reviewers have none. */
 public record BoardOverviewService(QueryRunner queries) {
+
+  /** The field that a refusal of the chair's text names. */
+  public static final String CHAIR_TEXT = "chairText";
 
   private static final int MAX_DECISIONS = 5;
   private static final int MAX_YEARS = 6;
@@ -41,7 +47,7 @@ public record BoardOverviewService(QueryRunner queries) {
   }
 
   /**
-   * Returns the overview as a board paper.
+   * Returns the board paper, whose figures cover a year or else the last 12 months.
    *
    * @param forPublication whether to leave out single reviews, matters and actions
    */
@@ -50,15 +56,31 @@ public record BoardOverviewService(QueryRunner queries) {
     return read(
         user,
         year,
-        (request, period) -> {
-          ReviewSummaries summaries = new ReviewSummaryQuery(request).read();
-          return new BoardPaper(
-                  request,
-                  summaries,
-                  Figures.of(request.caller().framework(), summaries, period),
-                  forPublication)
-              .write();
-        });
+        (request, period) ->
+            new BoardPaper(request)
+                .write(
+                    Optional.of(period).filter(chosen -> year.isPresent() || forPublication),
+                    forPublication,
+                    ""));
+  }
+
+  /** Returns today's board paper with a text from the chair, which is not stored. */
+  public Outcome<GeneratedPaper> paperWith(TenantUser user, String chairText) {
+    return this.<Outcome<GeneratedPaper>>read(
+            user,
+            Optional.empty(),
+            (request, period) -> {
+              BoardPaper paper = new BoardPaper(request);
+              List<Reason> refusal = paper.check(chairText).stream().toList();
+              return refusal.isEmpty()
+                  ? new Outcome.Done<>(paper.write(Optional.empty(), false, chairText))
+                  : new Outcome.Refused<>(refusal);
+            })
+        .orElse(new Outcome.NotFound<>("overview"));
+  }
+
+  public boolean takesChairText(TenantUser user) {
+    return ifAllowed(user, query -> new BoardPaper(query.request()).takesChairText()).orElse(false);
   }
 
   /** Returns the overview's chart of themes, for the current year. */
@@ -91,12 +113,6 @@ public record BoardOverviewService(QueryRunner queries) {
   public Optional<Total> overdueActions(TenantUser user) {
     return ifAllowed(
         user, query -> new Total(Measure.ACTIONS_OVERDUE, query.overdueActions().size()));
-  }
-
-  /** Returns the totals of actions for the current year. */
-  public List<Total> actionTotals(TenantUser user) {
-    return ifAllowed(user, query -> query.totals(query.thisYear(), ActionGroups.MEASURES))
-        .orElse(List.of());
   }
 
   /** For a figure on another page, whose reader has been refused nothing if they may not see it. */
@@ -151,6 +167,8 @@ public record BoardOverviewService(QueryRunner queries) {
     WaitingItems items = WaitingItems.forReader(request, summaries);
     List<WaitingItems.Decision> decisions = items.decisions();
     Quotations quotations = Quotations.forReader(request, summaries);
+    LateList late = new LateListQuery(request).forReader();
+    List<BoardOverview.Item> closures = items.closures(late).map(ClosureDecision::item).toList();
     LocalDate earliest =
         Stream.of(
                 reviews.stream().map(ReviewSummary::received),
@@ -170,12 +188,14 @@ public record BoardOverviewService(QueryRunner queries) {
             .limit(MAX_YEARS)
             .toList(),
         figures.day(),
+        late,
         items.nextMeeting(decisions),
         Stream.concat(
-                decisions.stream().limit(MAX_DECISIONS).map(decision -> decision.item(quotations)),
-                items.overdueActions(current.rows(Measure.ACTIONS_OVERDUE)).stream())
+                decisions.stream().map(decision -> decision.item(quotations)), closures.stream())
+            .limit(MAX_DECISIONS)
             .toList(),
-        Math.max(0, decisions.size() - MAX_DECISIONS),
+        items.overdueActions(current.rows(Measure.ACTIONS_OVERDUE)),
+        Math.max(0, decisions.size() + closures.size() - MAX_DECISIONS),
         items.changes(),
         new BoardOverview.Topics(
             new LiveReviewChart(request, figures, summaries).chart(),
@@ -186,6 +206,7 @@ public record BoardOverviewService(QueryRunner queries) {
         items.hasOpenActions(false),
         items.hasOpenActions(true),
         BoardOverview.coverageOf(figures, imported.first()),
-        Math.max(reviews.size(), live.count()) < FEW_REVIEWS && imported.count() == 0);
+        Math.max(reviews.size(), live.count()) < FEW_REVIEWS && imported.count() == 0,
+        new BoardPaper(request).takesChairText());
   }
 }

@@ -1,180 +1,150 @@
 package org.candour.application.reporting.board;
 
-import java.util.ArrayList;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.disclosure.DisclosureCheck;
+import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.FigureQuery;
-import org.candour.application.reporting.figures.Figures;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.figures.ThemeIndex;
-import org.candour.application.reporting.figures.Total;
-import org.candour.application.reporting.smallnumbers.SmallNumbers;
-import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.chart.Chart;
 import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.ReportStyle;
-import org.candour.domain.body.Register;
+import org.candour.domain.body.Post;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
 
-/**
- * Writes the overview as a paper for the whole board. Its figures do not depend on who downloads
- * it.
- *
- * @param forPublication whether to leave out everything about single reviews, matters and actions
- */
-record BoardPaper(
-    RequestContext request, ReviewSummaries summaries, Figures figures, boolean forPublication) {
+/** The paper for the board's next meeting. Its figures do not depend on who downloads it. */
+record BoardPaper(RequestContext request) {
+  private static final int MAX_CHAIR_TEXT = 5_000;
 
-  private static final int MAX_ACTIONS = 100;
-
-  GeneratedPaper write() {
-    List<Total> totals = new FigureQuery(request).totals(figures, Measure.FOR_THE_BOARD);
-    Quotations quotations = Quotations.forPaper(request, summaries);
-    List<Passage> passages = new ArrayList<>();
-    passages.add(
-        new Passage.Lead(
-            "This paper shows how the partnership’s reviews and actions stood on "
-                + LondonTime.format(figures.day())
-                + "."));
-    passages.add(keyFigures(totals));
-    if (!forPublication) {
-      passages.addAll(decisions(quotations));
-      passages.addAll(overdueActions(quotations));
-    }
-    for (Chart chart : charts()) {
-      passages.add(new Passage.Heading(chart.topic()));
-      passages.addAll(chart.toPassages());
-    }
-    passages.add(new Passage.Heading("The year in figures"));
-    passages.add(new Passage.Note(BoardOverview.coverageOf(figures)));
-    passages.add(
-        new Passage.Table(
-            "The year in figures",
-            List.of("Measure", "Number", "How it is counted"),
-            totals.stream()
-                .map(
-                    total ->
-                        List.of(
-                            total.measure().fullLabel(),
-                            String.valueOf(total.count()),
-                            total.measure().definition()))
-                .toList()));
-
-    String title = "Partnership overview";
-    String year = figures.period().label();
+  /**
+   * Writes the paper. One about an earlier year, or for publication, has only figures.
+   *
+   * @param year empty for the 12 months to today
+   */
+  GeneratedPaper write(Optional<ReportPeriod> year, boolean forPublication, String chairText) {
+    ReviewSummaryQuery query = new ReviewSummaryQuery(request);
+    PaperDrafter drafter =
+        new PaperDrafter(request, query.read(), Optional.empty(), query.isAuditingBlind());
+    ReportPeriod period = year.orElse(ReportPeriod.yearTo(today()));
+    LocalDate day = period.contains(today()) ? today() : period.last();
+    boolean whole = !forPublication && day.equals(today());
+    String title = whole ? title() : "Partnership overview " + period.label();
+    Letterhead letterhead = LetterheadService.printed(request);
     return new GeneratedPaper(
             title,
             forPublication ? "OFFICIAL" : "OFFICIAL-SENSITIVE",
-            passages,
-            title + " " + year + (forPublication ? " (for publication)" : ""),
-            Optional.of(LetterheadService.printed(request)),
+            new PaperLayout(whole ? drafter.whole(period) : drafter.totals(period, forPublication))
+                .passages(
+                    year.map(chosen -> "The year " + chosen.label())
+                        .orElse(PaperLayout.LAST_12_MONTHS),
+                    PaperLayout.written("From the chair", signed(chairText))),
+            (whole ? "Board paper " + Sentence.day(day) : title)
+                + (forPublication ? " (for publication)" : ""),
+            Optional.empty(),
             List.of())
-        .styled(new ReportStyle(year, title + ", " + year, Optional.empty()));
+        .styled(PaperLayout.style(letterhead, title, day));
   }
 
-  private Passage keyFigures(List<Total> totals) {
-    List<Passage.KeyFigures.Figure> shown = new ArrayList<>();
-    shown.add(figure(Measure.REFERRALS, "referral", "received"));
-    int onTime = figures.count(Measure.ON_TIME);
-    int measured = onTime + figures.count(Measure.LATE);
-    if (measured > 0) {
-      shown.add(
-          new Passage.KeyFigures.Figure(
-              onTime + " of " + measured,
-              Plural.choose(measured, "referral", "referrals") + " considered on time"));
-    }
-    if (totals.stream().anyMatch(total -> total.measure() == Measure.REVIEWS_UNDER_WAY)) {
-      shown.add(figure(Measure.REVIEWS_UNDER_WAY, "full review", "under way"));
-    }
-    shown.add(figure(Measure.ACTIONS_OVERDUE, "action", "overdue"));
-    return new Passage.KeyFigures(shown);
+  private String title() {
+    return nextMeeting()
+        .map(
+            meeting ->
+                request.bodyName(meeting.body())
+                    + ", "
+                    + Sentence.day(LondonTime.dayOf(meeting.startsAt())))
+        .orElse("Board paper, " + Sentence.day(today()));
   }
 
-  private Passage.KeyFigures.Figure figure(Measure measure, String noun, String state) {
-    int count = figures.count(measure);
-    return new Passage.KeyFigures.Figure(
-        String.valueOf(count), Plural.choose(count, noun, noun + "s") + " " + state);
+  private Optional<MeetingRow> nextMeeting() {
+    Set<String> boards = Boards.of(request.caller().framework());
+    return request
+        .tx()
+        .meetings()
+        .upcoming(request.partnership(), LondonTime.startOf(today()))
+        .stream()
+        .filter(meeting -> boards.contains(meeting.body()) && !meeting.cancelled())
+        .min(Comparator.comparing(MeetingRow::startsAt));
   }
 
-  /** A paper about an earlier year asks for no decision. */
-  private List<Passage> decisions(Quotations quotations) {
-    if (figures.day().isBefore(summaries.day())) {
-      return List.of();
+  boolean takesChairText() {
+    return request.caller().inBusinessUnit() || chairTitle().isPresent();
+  }
+
+  /** The chair heads the board, approves in its place, or is the independent chair. */
+  private Optional<String> chairTitle() {
+    Framework framework = request.caller().framework();
+    Owner.ResolutionContext seats =
+        framework.seats(request.data().appointments().at(request.now()), Facts.none());
+    return Boards.of(framework).stream()
+        .sorted()
+        .filter(body -> new Owner.ChairOf(body, body).isHeldBy(request.person(), today(), seats))
+        .findFirst()
+        .map(body -> "Chair of " + new Owner.OfBody(body, request.bodyName(body)).displayText())
+        .or(
+            () ->
+                Stream.<Owner>concat(
+                        Boards.approvers(framework).filter(Owner.HolderOf.class::isInstance),
+                        framework.posts().values().stream()
+                            .filter(Post::independentChair)
+                            .map(post -> new Owner.HolderOf(post.id(), post.name())))
+                    .filter(post -> post.isHeldBy(request.person(), today(), seats))
+                    .map(Owner::name)
+                    .findFirst());
+  }
+
+  /** Returns why a text cannot be printed as the chair's. */
+  Optional<Reason> check(String chairText) {
+    if (!takesChairText()) {
+      return Optional.of(
+          Reason.authority(
+              "Only the board’s chair or the business unit can add the chair’s text."));
     }
-    WaitingItems waiting = WaitingItems.forBoard(request, summaries);
-    List<Passage> items = new ArrayList<>();
-    for (WaitingItems.Decision decision : waiting.decisions()) {
-      BoardOverview.Item item = decision.item(quotations);
-      items.add(new Passage.RunIn(item.title() + ".", " " + item.detail()));
+    if (chairText.length() > MAX_CHAIR_TEXT) {
+      return Optional.of(
+          Reason.input(
+              BoardOverviewService.CHAIR_TEXT,
+              "Shorten the chair’s text to "
+                  + Plural.groupedCount(MAX_CHAIR_TEXT, "character")
+                  + "."));
     }
-    int unopened = waiting.countUnopened();
-    if (unopened > 0) {
-      items.add(
-          new Passage.Words(
-              Plural.count(unopened, "item is", "items are")
-                  + " not shown in this copy, because you cannot open "
-                  + Plural.choose(unopened, "it", "them")
-                  + ". Ask the business unit."));
-    }
-    return items.isEmpty()
+    return new DisclosureCheck(request)
+            .search(chairText, SearchScope.of(Map.of(), SearchScope.Others.PEOPLE))
+            .shown()
+            .isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Reason.input(
+                BoardOverviewService.CHAIR_TEXT,
+                "Remove the name or other detail that may identify someone in a case."));
+  }
+
+  private List<Passage> signed(String text) {
+    return text.isBlank()
         ? List.of()
-        : List.of(new Passage.Panel("For the board to decide", "", items));
+        : List.of(
+            new Passage.Words(text.strip()),
+            new Passage.RunIn(
+                PersonNames.nameOf(request.data().names(), request.person()),
+                ", " + chairTitle().orElse("for the chair")));
   }
 
-  private List<Passage> overdueActions(Quotations quotations) {
-    List<CountedRow> overdue = figures.rows(Measure.ACTIONS_OVERDUE);
-    if (overdue.isEmpty()) {
-      return List.of();
-    }
-    List<Passage> passages = new ArrayList<>();
-    passages.add(new Passage.Heading("Overdue actions"));
-    passages.add(
-        new Passage.Table(
-            "Overdue actions",
-            List.of("Action", "Owner", "Was due"),
-            overdue.stream()
-                .sorted(Comparator.comparing(CountedRow::day))
-                .limit(MAX_ACTIONS)
-                .map(
-                    row ->
-                        List.of(
-                            quotations.action(row).orElse("Restricted: ask the business unit"),
-                            row.owner(register()),
-                            LondonTime.format(row.day())))
-                .toList()));
-    if (overdue.size() > MAX_ACTIONS) {
-      passages.add(
-          new Passage.Note("These are the oldest " + MAX_ACTIONS + " of " + overdue.size() + "."));
-    }
-    return passages;
-  }
-
-  /** Not everyone on a board can open every case, so small counts of people are always withheld. */
-  private List<Chart> charts() {
-    Chart reviews = new LiveReviewChart(request, figures, summaries).chart();
-    ReviewSummaries anyone =
-        new ReviewSummaries(summaries.day(), List.of(), row -> ReviewSummaries.Access.COUNTED);
-    TimelinessChart timeliness = new TimelinessChart(figures, anyone, request.data().calendar());
-    return List.of(
-        forPublication ? headlineOf(reviews, "") : reviews,
-        new ActionChart(register(), figures).chart(),
-        new ThemeChart(new ThemeIndex(request), figures, SmallNumbers.PROTECTED).chart(),
-        forPublication
-            ? headlineOf(timeliness.chart(), figures.timelinessCaveat())
-            : timeliness.byType());
-  }
-
-  private static Chart headlineOf(Chart chart, String note) {
-    return Chart.empty(chart.topic(), chart.headline(), note);
-  }
-
-  private Register register() {
-    return request.caller().framework().register();
+  private LocalDate today() {
+    return LondonTime.dayOf(request.now());
   }
 }

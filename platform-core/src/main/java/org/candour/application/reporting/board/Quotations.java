@@ -11,20 +11,13 @@ import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.history.HistoryRepository;
-import org.candour.application.common.store.history.PastItem;
-import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.summary.ReviewSummaries;
-import org.candour.application.reviews.actions.ActionAccessPolicy;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.summary.ReviewSummary;
 
-/**
- * Reads the titles of matters and the wording of actions, as far as the caller may, and logs the
- * access.
- */
+/** Reads the titles of matters, as far as the caller may, and logs the access. */
 final class Quotations {
 
   private static final String PERSONAL = "Not quoted, because it may identify a person";
@@ -68,47 +61,6 @@ final class Quotations {
                         request.now())
                     .title()
                     .map(title -> quote(opened.row(), title)));
-  }
-
-  /**
-   * Returns the wording of an action, with the reference of its case. Its owner needs no access to
-   * the case.
-   */
-  Optional<String> action(CountedRow row) {
-    String id = row.action().orElseThrow().id();
-    if (!row.review().imported()) {
-      return liveAction(row.review().reference(), id);
-    }
-    Optional<PastItem> item =
-        request
-            .tx()
-            .repository(HistoryRepository.class)
-            .find(request.partnership(), row.review().subject())
-            .flatMap(review -> review.item(id));
-    return item.flatMap(PastItem::tracked)
-        .map(tracked -> liveAction(tracked.in().reference(), tracked.action()))
-        .orElseGet(
-            () ->
-                item.filter(found -> summaries.canOpen(row.review()))
-                    .map(found -> checked(found.text(), Map.of()) + row.review().originNote()));
-  }
-
-  private Optional<String> liveAction(String reference, String id) {
-    return request
-        .data()
-        .caseOf(reference)
-        .flatMap(new ActionAccessPolicy(request)::visibleIn)
-        .flatMap(
-            visible ->
-                visible
-                    .plan()
-                    .action(id)
-                    .map(
-                        action ->
-                            quote(visible.row(), action.description().displayText())
-                                + " ("
-                                + reference
-                                + ")"));
   }
 
   private String quote(CaseRow row, String text) {

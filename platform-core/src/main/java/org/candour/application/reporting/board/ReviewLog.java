@@ -20,6 +20,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ReviewSummary;
@@ -43,7 +44,8 @@ public record ReviewLog(
           "First time limit",
           "Signed off",
           "Published",
-          "Full review");
+          "Full review",
+          "Delays");
 
   private static final int COLUMN_WIDTH = 28;
 
@@ -97,8 +99,13 @@ public record ReviewLog(
           endorsement,
           timeliness(),
           day(review.signedOff()),
-          day(review.published()),
-          fullReview);
+          review
+              .route()
+              .withdrawn()
+              .<Object>map(day -> "Withdrawn on " + LondonTime.format(day))
+              .orElse(day(review.published())),
+          fullReview,
+          review.delays().stream().map(Delay::periodText).collect(Collectors.joining("; ")));
     }
 
     private static Object day(Optional<LocalDate> day) {

@@ -1,6 +1,5 @@
 package org.candour.application.reporting.board;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,7 +21,6 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.progress.FirstLimit;
-import org.candour.engine.summary.ReviewSummary;
 
 /**
  * Charts the reviews that completed the work under their first time limit in a year, or ran past
@@ -64,28 +62,6 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
             + " considered on time",
         measured,
         Measure.ON_TIME.definition() + " " + Measure.LATE.explanation() + leftOut + people);
-  }
-
-  /** Returns the chart with a table of totals, in place of a row for each review. */
-  Chart byType() {
-    Chart chart = chart();
-    List<List<String>> rows = new ArrayList<>();
-    for (String type :
-        figures.reviews().stream().map(ReviewSummary::typeName).distinct().sorted().toList()) {
-      Figures ofType = figures.only(review -> review.typeName().equals(type));
-      int onTime = ofType.count(Measure.ON_TIME);
-      int late = ofType.count(Measure.LATE);
-      if (onTime + late > 0) {
-        rows.add(List.of(type, String.valueOf(onTime), String.valueOf(late)));
-      }
-    }
-    return new Chart(
-        chart.topic(),
-        chart.headline(),
-        chart.plot(),
-        List.of("Type of review", RESULTS.get(0), RESULTS.get(1)),
-        rows,
-        chart.note());
   }
 
   /** Each type of review has its own lane, unless they all have the same limit. */

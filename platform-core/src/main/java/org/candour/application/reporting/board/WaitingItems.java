@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.domain.pathway.PublicationRules;
-import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
@@ -54,7 +54,9 @@ final class WaitingItems {
     Owner.ResolutionContext seats =
         framework.seats(request.data().appointments().at(request.now()), Facts.none());
     Set<String> boards =
-        request.caller().canSeeAccessLog() ? approversOfAnnualReports(framework) : Set.of();
+        request.caller().canSeeAccessLog() || new BoardPaper(request).takesChairText()
+            ? Boards.ownerCodes(framework)
+            : Set.of();
     Map<String, Boolean> wanted = new HashMap<>();
     return new WaitingItems(
         request,
@@ -68,36 +70,26 @@ final class WaitingItems {
   }
 
   static WaitingItems forBoard(RequestContext request, ReviewSummaries summaries) {
-    Set<String> boards = approversOfAnnualReports(request.caller().framework());
+    Set<String> boards = Boards.ownerCodes(request.caller().framework());
     return new WaitingItems(request, summaries, owner -> boards.contains(owner.code()));
-  }
-
-  /** A policy does not say which body is its board, but the board approves the annual report. */
-  private static Set<String> approversOfAnnualReports(Framework framework) {
-    return framework.matterTypes().stream()
-        .filter(
-            type -> type.steps().stream().anyMatch(step -> PublicationRules.of(step).isPresent()))
-        .flatMap(
-            type ->
-                PeriodReportTemplate.of(type)
-                    .flatMap(report -> ReviewDocument.find(type, report.document()))
-                    .stream())
-        .flatMap(document -> document.signOffs().stream())
-        .map(step -> step.owner().code())
-        .collect(Collectors.toSet());
   }
 
   /** A decision, and the code of whoever makes it. */
   record Decision(ReviewSummary review, String owner, BoardOverview.Item unnamed) {
-    /** Returns it as an item. A matter is named by its title, and a case only by its reference. */
+    /** A matter is named by its title, and a case only by its reference. */
+    String subject(Quotations quotations) {
+      return quotations
+          .title(review)
+          .map(title -> title + " (" + review.reference() + ")")
+          .orElse(review.reference());
+    }
+
     BoardOverview.Item item(Quotations quotations) {
-      String name =
-          quotations
-              .title(review)
-              .map(title -> title + " (" + review.reference() + ")")
-              .orElse(review.reference());
       return new BoardOverview.Item(
-          unnamed.kind(), name + ": " + unnamed.title(), unnamed.detail(), unnamed.path());
+          unnamed.kind(),
+          subject(quotations) + ": " + unnamed.title(),
+          unnamed.detail(),
+          unnamed.path());
     }
   }
 
@@ -132,6 +124,13 @@ final class WaitingItems {
    */
   int countUnopened() {
     return decisionsIn(row -> summaries.access(row) == ReviewSummaries.Access.COUNTED).size();
+  }
+
+  /** Returns the requests to close a late action, if the board's decisions are wanted. */
+  Stream<ClosureDecision> closures(LateList late) {
+    return Boards.approvers(framework).anyMatch(isWanted)
+        ? ClosureDecision.in(late, summaries)
+        : Stream.empty();
   }
 
   private List<Decision> decisionsIn(Predicate<ReviewSummary> wanted) {
@@ -200,10 +199,6 @@ final class WaitingItems {
   /** Returns the partnership's overdue actions as one item. */
   Optional<BoardOverview.Item> overdueActions(List<CountedRow> overdue) {
     long imported = overdue.stream().filter(row -> row.action().orElseThrow().imported()).count();
-    String path =
-        imported == overdue.size() && request.caller().canReadHistory()
-            ? "history?actions=open"
-            : "actions?which=overdue";
     return overdue.stream()
         .map(CountedRow::day)
         .min(Comparator.naturalOrder())
@@ -219,7 +214,7 @@ final class WaitingItems {
                         + (imported == 0
                             ? ""
                             : " This includes " + imported + " from imported history."),
-                    path));
+                    "overview#late"));
   }
 
   /** Returns whether the reader may open an action, live or imported, that is still open. */
@@ -241,6 +236,7 @@ final class WaitingItems {
             "Decided: " + review.decision().map(ReviewSummary.Decision::label).orElse(""));
         recent.add(review, review.signedOff(), "Report signed off");
         recent.add(review, review.published(), "Report published");
+        recent.add(review, review.route().withdrawn(), "Report withdrawn");
       }
     }
     return recent.found().stream()

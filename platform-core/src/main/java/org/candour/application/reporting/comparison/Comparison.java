@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
@@ -130,17 +131,43 @@ public record Comparison(
                 + LondonTime.format(day)
                 + " and include imported history."));
     notes().forEach(note -> passages.add(new Passage.Note(note)));
-    for (Chart chart : charts) {
+    // Medians and limits are only in the tables of times, so those are printed instead of pictures.
+    ComparisonCharts all = new ComparisonCharts(this);
+    for (Chart chart :
+        List.of(
+            all.outcomes(),
+            all.decisions().withoutPlot(),
+            all.reports().withoutPlot(),
+            all.actions(),
+            all.concerns())) {
       if (!chart.rows().isEmpty()) {
         passages.add(new Passage.Chapter(chart.topic().replace(", " + years.label(), ""), true));
         passages.addAll(chart.toPassages());
       }
     }
+    passages.add(new Passage.Heading(Measure.HOW_COUNTED));
+    passages.add(new Passage.Note(definitions(charts)));
     String title = "Comparison of partnerships";
     String dated = title + ", " + years.label();
     return new GeneratedPaper(title, "OFFICIAL", passages, dated, Optional.empty(), List.of())
         .styled(
             new ReportStyle(typeLabel(concept) + ", " + years.label(), dated, Optional.empty()));
+  }
+
+  /** Defines the measures that these charts show. */
+  public String definitions(List<Chart> charts) {
+    return Stream.concat(
+            Stream.of(Measure.values())
+                .filter(
+                    measure ->
+                        charts.stream()
+                            .anyMatch(chart -> chart.columns().contains(measure.label())))
+                .map(Measure::explanation),
+            Stream.of(
+                "Medians are of the calendar days from the referral.",
+                new ComparisonCharts(this).timelinessCaveats()))
+        .collect(Collectors.joining(" "))
+        .strip();
   }
 
   private Passage keyFigures() {

@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.document.chart.BarGrid;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.DotPlot;
@@ -33,17 +34,15 @@ record ComparisonCharts(Comparison comparison) {
 
   private static final long MIN_GAP_PERCENT = 25;
 
-  /** A column of a chart's table, with the sentence that explains it, if it needs one. */
-  private record Column(
-      String heading, String definition, Function<PartnershipFigures, String> cell) {
+  /** A column of a chart's table. */
+  private record Column(String heading, Function<PartnershipFigures, String> cell) {
     static Column of(Measure measure) {
-      return new Column(measure.label(), measure.explanation(), each -> each.text(measure));
+      return new Column(measure.label(), each -> each.text(measure));
     }
 
     static Column daysTo(String point, Measure measure) {
       return new Column(
           "Median days to " + point,
-          "",
           each ->
               each.shows(measure)
                   ? Elapsed.of(each.rows(measure)).text()
@@ -92,9 +91,7 @@ record ComparisonCharts(Comparison comparison) {
                             columns.stream().map(column -> column.cell().apply(each)))
                         .toList())
             .toList(),
-        Stream.concat(columns.stream().map(Column::definition), Stream.of(note))
-            .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining(" ")));
+        note);
   }
 
   Chart outcomes() {
@@ -118,7 +115,6 @@ record ComparisonCharts(Comparison comparison) {
       columns.add(
           new Column(
               label,
-              "",
               each ->
                   each.blind()
                       ? PartnershipFigures.HIDDEN
@@ -201,12 +197,11 @@ record ComparisonCharts(Comparison comparison) {
                 Column.of(Measure.ON_TIME),
                 Column.of(Measure.LATE),
                 new Column(
-                    "Median calendar days to a decision", "", each -> each.toDecision().text())));
+                    "Median calendar days to a decision", each -> each.toDecision().text())));
     if (isOfOneType()) {
       columns.add(
           new Column(
               "Own limit",
-              "",
               each ->
                   each.limit().map(limit -> limit.length() + " " + limit.unit()).orElse("None")));
     }
@@ -219,7 +214,7 @@ record ComparisonCharts(Comparison comparison) {
                         + " missed its own limit in "
                         + each.count(Measure.LATE)
                         + " of "
-                        + Plural.count(measured(each), "referral"))
+                        + PolicyWords.count(new PolicyWords(each.figures()).measured()))
             .orElse("No referral missed its limit"),
         Optional.of(
             isOfOneType()
@@ -229,11 +224,10 @@ record ComparisonCharts(Comparison comparison) {
                     List.of(Tone.SKY, Tone.RED),
                     "referral")),
         columns,
-        (timelinessCaveats() + (isOfOneType() ? " Work that is not yet done has no dot." : ""))
-            .strip());
+        "");
   }
 
-  private String timelinessCaveats() {
+  String timelinessCaveats() {
     List<String> sentences = new ArrayList<>();
     for (PartnershipFigures each : all()) {
       String caveat = each.figures().timelinessCaveat();
@@ -258,7 +252,7 @@ record ComparisonCharts(Comparison comparison) {
     return new DotPlot(
         all().stream().map(ComparisonCharts::lane).toList(),
         units.size() == 1
-            ? Sentence.capitalise(units.get(0)) + " taken"
+            ? Sentence.capitalise(units.get(0)) + " taken, for completed work"
             : "Time taken, in the units of each limit");
   }
 
@@ -348,17 +342,28 @@ record ComparisonCharts(Comparison comparison) {
                     Column.daysTo("conclude", Measure.REVIEWS_CONCLUDED),
                     Column.daysTo("publish", Measure.REVIEWS_PUBLISHED)))
             .toList(),
-        "Days are calendar days from the referral.");
+        withdrawals());
+  }
+
+  private String withdrawals() {
+    long withdrawn =
+        all().stream()
+            .flatMap(each -> each.rows(Measure.REVIEWS_PUBLISHED).stream())
+            .filter(row -> row.review().route().withdrawn().isPresent())
+            .count();
+    return withdrawn == 0
+        ? ""
+        : Plural.count(withdrawn, "published report was", "published reports were")
+            + " then withdrawn.";
   }
 
   private static long daysToPublish(PartnershipFigures figures) {
-    return Elapsed.of(figures.rows(Measure.REVIEWS_PUBLISHED)).median().orElse(0L);
+    return Elapsed.of(figures.rows(Measure.REVIEWS_PUBLISHED)).roundedMedian().orElse(0L);
   }
 
   Chart actions() {
     String name = "Actions";
-    List<Measure> measures =
-        List.of(Measure.ACTIONS_OVERDUE, Measure.ACTIONS_OPEN, Measure.ACTIONS_COMPLETED);
+    List<Measure> measures = ActionGroups.MEASURES;
     if (measures.stream().allMatch(this::hasNo)) {
       return Chart.empty(topic(name), "No actions were open or completed", "");
     }
@@ -377,7 +382,7 @@ record ComparisonCharts(Comparison comparison) {
                                 + comparison.total(Measure.ACTIONS_OVERDUE)
                                 + " overdue in all"))
             .orElse("No actions are overdue"),
-        Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.NAVY), "action")),
+        Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),
         "");
   }
@@ -385,9 +390,7 @@ record ComparisonCharts(Comparison comparison) {
   /** Only concerns that were found have a column. */
   Chart concerns() {
     String name = "Concerns in live cases";
-    String note =
-        "These cover the deadline of every step, but not imported history, which does not record"
-            + " concerns. So they differ from the referrals that were considered late.";
+    String note = "These cover every step’s deadline, but not imported history.";
     List<Measure> found =
         Stream.of(Concern.values()).map(Measure::of).filter(measure -> !hasNo(measure)).toList();
     return found.stream()

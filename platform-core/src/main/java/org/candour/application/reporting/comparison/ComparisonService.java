@@ -68,7 +68,7 @@ public record ComparisonService(QueryRunner queries) {
                                 concepts,
                                 years,
                                 today,
-                                read(callers, years.period().first(), years.period())
+                                read(callers, firstDayToRead(concept, years), years.period())
                                     .map(each -> each.inCategory(concept))
                                     .toList())));
   }
@@ -80,7 +80,7 @@ public record ComparisonService(QueryRunner queries) {
             frameworks.stream()
                 .flatMap(framework -> framework.caseTypes().stream())
                 .filter(type -> !PastReviewSummariser.outcomes(type).isEmpty())
-                .flatMap(type -> ReviewCategories.of(type).stream())
+                .flatMap(ReviewCategories::possibleFor)
                 .sorted())
         .distinct()
         .toList();
@@ -93,6 +93,11 @@ public record ComparisonService(QueryRunner queries) {
     }
     return Optional.of(wanted)
         .filter(type -> type.equals(Comparison.ALL_TYPES) || concepts.contains(type));
+  }
+
+  /** An imported plan can outlast the case whose outcome puts it in a category. */
+  private static LocalDate firstDayToRead(String category, Years years) {
+    return (ReviewCategories.isByOutcome(category) ? ALL_TIME : years.period()).first();
   }
 
   private static Optional<ReportPeriod> commonestYear(List<Caller> callers, LocalDate today) {

@@ -1,5 +1,6 @@
 package org.candour.application.reporting.comparison;
 
+import java.math.BigDecimal;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -24,22 +25,25 @@ public record Elapsed(List<Long> days) {
     return days.size();
   }
 
-  /** Returns the lower median, so that the result is an actual value. */
-  public Optional<Long> median() {
-    return percentile(50);
+  /** Returns the middle value, or the mean of the two in the middle. */
+  public Optional<Double> median() {
+    return days.isEmpty()
+        ? Optional.empty()
+        : Optional.of((days.get((days.size() - 1) / 2) + days.get(days.size() / 2)) / 2.0);
+  }
+
+  /** Returns the median to the nearest day. */
+  public Optional<Long> roundedMedian() {
+    return median().map(Math::round);
   }
 
   public Optional<Long> fourInFive() {
-    return percentile(80);
-  }
-
-  private Optional<Long> percentile(int percent) {
-    return days.isEmpty()
-        ? Optional.empty()
-        : Optional.of(days.get((percent * days.size() - 1) / 100));
+    return days.isEmpty() ? Optional.empty() : Optional.of(days.get((4 * days.size() - 1) / 5));
   }
 
   String text() {
-    return median().map(String::valueOf).orElse("None");
+    return median()
+        .map(value -> BigDecimal.valueOf(value).stripTrailingZeros().toPlainString())
+        .orElse("None");
   }
 }

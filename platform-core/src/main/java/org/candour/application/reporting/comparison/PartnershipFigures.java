@@ -68,16 +68,38 @@ public record PartnershipFigures(
         ReviewCategories.typesIn(caller.framework(), category).stream()
             .map(ReviewType::id)
             .toList();
+    // A plan that was imported into a case has its reference, but not its decision.
+    Set<String> cases =
+        figures.records().stream()
+            .filter(review -> ledTo(review, category))
+            .map(ReviewSummary::reference)
+            .collect(Collectors.toSet());
     return category.equals(Comparison.ALL_TYPES)
         ? this
-        : only(review -> review.concept().equals(category) || types.contains(review.type()));
+        : only(
+            review ->
+                review.concept().equals(category)
+                    || types.contains(review.type())
+                    || ledTo(review, category)
+                    || (review.kind() == ReviewSummary.Kind.IMPORTED_PLAN
+                        && cases.contains(review.reference())));
+  }
+
+  /** Selecting by outcome would reveal it to a reader who is auditing blind. */
+  private boolean ledTo(ReviewSummary review, String category) {
+    return !blind
+        && review.decision().stream()
+            .flatMap(made -> ReviewCategories.ofOutcome(made.concepts()))
+            .anyMatch(category::equals);
   }
 
   /** Whether it carries out reviews in a category, or once did. */
   boolean takesPartIn(String category) {
     return category.equals(Comparison.ALL_TYPES)
         || !figures.records().isEmpty()
-        || !ReviewCategories.typesIn(caller.framework(), category).isEmpty();
+        || caller.framework().caseTypes().stream()
+            .flatMap(ReviewCategories::possibleFor)
+            .anyMatch(category::equals);
   }
 
   /** Returns the figures of each type that has a review, in alphabetical order. */

@@ -2,7 +2,9 @@ package org.candour.application.reporting.comparison;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.criteria.StatutoryReview;
 import org.candour.domain.framework.Framework;
@@ -16,7 +18,27 @@ import org.candour.domain.pathway.ReviewType;
  */
 public final class ReviewCategories {
 
+  /** The categories that a review of any type joins by its outcome. */
+  private static final Map<String, String> BY_OUTCOME =
+      Map.of("learning-review", "learning review", "statutory-review", "statutory review");
+
   private ReviewCategories() {}
+
+  static boolean isByOutcome(String category) {
+    return BY_OUTCOME.containsValue(category);
+  }
+
+  static Stream<String> ofOutcome(Set<String> concepts) {
+    return concepts.stream().flatMap(concept -> Stream.ofNullable(BY_OUTCOME.get(concept)));
+  }
+
+  /** Returns every category that a review of this type can come to be in. */
+  static Stream<String> possibleFor(ReviewType type) {
+    return Stream.concat(
+        of(type).stream(),
+        PastReviewSummariser.outcomes(type).stream()
+            .flatMap(outcome -> ofOutcome(outcome.concepts())));
+  }
 
   public static Set<String> of(ReviewType type) {
     Set<String> categories = new HashSet<>(Set.of(type.concept()));

@@ -8,12 +8,19 @@ import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
-/** The actions that were overdue or in progress at the end of a period, or completed during it. */
+/** The actions that were overdue or in progress at the end of a period, or ended during it. */
 public record ActionGroups(
-    List<CountedRow> overdue, List<CountedRow> inProgress, List<CountedRow> completed) {
+    List<CountedRow> overdue,
+    List<CountedRow> inProgress,
+    List<CountedRow> dropped,
+    List<CountedRow> completed) {
 
   public static final List<Measure> MEASURES =
-      List.of(Measure.ACTIONS_OVERDUE, Measure.ACTIONS_OPEN, Measure.ACTIONS_COMPLETED);
+      List.of(
+          Measure.ACTIONS_OVERDUE,
+          Measure.ACTIONS_OPEN,
+          Measure.ACTIONS_NOT_COMPLETED,
+          Measure.ACTIONS_COMPLETED);
 
   public static final List<String> LABELS = MEASURES.stream().map(Measure::label).toList();
 
@@ -26,6 +33,7 @@ public record ActionGroups(
             action ->
                 Optional.of(action.due().orElse(action.agreed()))
                     .filter(due -> action.isOpen() && !action.isOverdue(day))),
+        CountedRow.actions(reviews, action -> action.dropped().filter(period::contains)),
         CountedRow.actions(reviews, action -> completedOn(action).filter(period::contains)));
   }
 
@@ -40,7 +48,7 @@ public record ActionGroups(
 
   /** Returns the groups in the order of {@link #LABELS}. */
   public List<List<CountedRow>> groups() {
-    return List.of(overdue, inProgress, completed);
+    return List.of(overdue, inProgress, dropped, completed);
   }
 
   public List<CountedRow> all() {
@@ -51,6 +59,7 @@ public record ActionGroups(
     return new ActionGroups(
         CountedRow.matching(overdue, wanted),
         CountedRow.matching(inProgress, wanted),
+        CountedRow.matching(dropped, wanted),
         CountedRow.matching(completed, wanted));
   }
 }

@@ -24,10 +24,6 @@ public record FigureQuery(RequestContext request) {
     return Figures.yearOf(request.caller().framework(), LondonTime.dayOf(request.now()));
   }
 
-  public Figures thisYear() {
-    return thisYear(summaries().readToCount(currentYear().first()));
-  }
-
   private Figures thisYear(ReviewSummaries summaries) {
     return Figures.of(request.caller().framework(), summaries, currentYear());
   }
@@ -36,12 +32,8 @@ public record FigureQuery(RequestContext request) {
     return thisYear(summaries().readToCountOverdueActions()).rows(Measure.ACTIONS_OVERDUE);
   }
 
-  /**
-   * The figures of this year that a chair's home page shows.
-   *
-   * @param totals the reviews under way, unless the caller is auditing blind
-   */
-  public record Headlines(int onTime, int late, List<Total> totals) {}
+  /** The figures of this year that a chair's home page shows. */
+  public record Headlines(int onTime, int late) {}
 
   /** Counts them without reading the cases that are settled, of which none is under way. */
   public Headlines headlines() {
@@ -55,8 +47,7 @@ public record FigureQuery(RequestContext request) {
                 request.partnership(), YearMonth.from(year.first()), YearMonth.from(year.last()));
     return new Headlines(
         settled.onTime() + unsettled.count(Measure.ON_TIME),
-        settled.late() + unsettled.count(Measure.LATE),
-        totals(unsettled, List.of(Measure.REVIEWS_UNDER_WAY)));
+        settled.late() + unsettled.count(Measure.LATE));
   }
 
   /** Counts measures, leaving out any that would reveal an outcome in the caller's blind sample. */

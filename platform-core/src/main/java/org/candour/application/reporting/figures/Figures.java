@@ -91,6 +91,7 @@ public record Figures(
       case ACTIONS_ON_TIME -> completed(true);
       case ACTIONS_LATE -> completed(false);
       case ACTIONS_COMPLETED -> actions().completed();
+      case ACTIONS_NOT_COMPLETED -> actions().dropped();
       case ACTIONS_OPEN -> actions().inProgress();
       case ACTIONS_OVERDUE -> actions().overdue();
       case IMPACT_CHECKED ->
@@ -143,7 +144,7 @@ public record Figures(
     }
     return review.limitMetOn().or(() -> review.limitMissedOn(day)).isPresent()
         ? "whose time limit was met or missed in another period"
-        : "whose first stage had neither ended nor run past its time limit";
+        : "whose time limit was still running";
   }
 
   public ActionGroups actions() {

@@ -6,8 +6,8 @@ import org.candour.domain.rule.Sentence;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 
 /**
- * Something that the service counts, with the sentence that explains it beside the figure. {@link
- * Figures} does the counting. The constants' names are API codes.
+ * Something that the service counts, with the sentence that defines it. {@link Figures} does the
+ * counting. The constants' names are API codes.
  */
 public enum Measure {
   REFERRALS("Referrals received", "Referrals count on the day that they were received."),
@@ -17,15 +17,17 @@ public enum Measure {
       "Decisions", "A referral counts once, on the day of the latest decision on what follows it."),
   ON_TIME(
       "On time",
-      "A referral is on time if its first stage, which decides what follows, ended in the period and within its time limit."),
-  LATE("Late", "Referrals whose first stage ran past its time limit in the period."),
+      "A referral is on time if it was considered in the period, within the policy’s time limit."),
+  LATE("Late", "Referrals that ran past the policy’s time limit in the period."),
   REVIEWS_UNDER_WAY(
       "Reviews under way",
       "A full review is under way from the decision to hold it until it is signed off, published or ended."),
   REVIEWS_CONCLUDED(
       "Reviews concluded",
       "A full review concludes when its report is signed off, so one that ended unfinished is not counted."),
-  REVIEWS_PUBLISHED("Reviews published", "Full reviews count on the day that they were published."),
+  REVIEWS_PUBLISHED(
+      "Reviews published",
+      "Full reviews count on the day that they were published, even if later withdrawn."),
   PASSED_ON(
       "Passed to another area",
       "Cases that another area agreed to lead in the period. They do not count as referrals."),
@@ -56,6 +58,9 @@ public enum Measure {
   ACTIONS_LATE("Completed late", "Actions completed in the period, after their due date."),
   ACTIONS_COMPLETED(
       "Completed", "Actions count as completed on the day that their owner reported them done."),
+  ACTIONS_NOT_COMPLETED(
+      "Closed, not completed",
+      "An action that cannot be completed counts as closed on the day that this is signed off."),
   ACTIONS_OPEN(
       "Open, not overdue",
       "An action is in progress if it was neither done nor past its due date at the end of the period."),
@@ -65,6 +70,9 @@ public enum Measure {
   IMPACT_CHECKED(
       "Impact checked",
       "An action checked in the period counts once, by its latest result, whenever it was completed.");
+
+  /** The heading of the note that closes a paper. */
+  public static final String HOW_COUNTED = "How these figures are counted";
 
   /** Stands in for figures that would tell a scrutineer the outcome of a case in a blind sample. */
   public static final String HIDDEN_WHILE_BLIND =
@@ -85,6 +93,7 @@ public enum Measure {
           PASSED_ON,
           CONTRIBUTIONS,
           ACTIONS_COMPLETED,
+          ACTIONS_NOT_COMPLETED,
           ACTIONS_OPEN,
           ACTIONS_OVERDUE,
           IMPACT_CHECKED);
@@ -118,7 +127,12 @@ public enum Measure {
   public String fullLabel() {
     return switch (this) {
       case CLOSED, OPEN, ON_TIME, LATE -> "Referrals " + Sentence.uncapitalise(label);
-      case ACTIONS_ON_TIME, ACTIONS_LATE, ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+      case ACTIONS_ON_TIME,
+          ACTIONS_LATE,
+          ACTIONS_COMPLETED,
+          ACTIONS_NOT_COMPLETED,
+          ACTIONS_OPEN,
+          ACTIONS_OVERDUE ->
           "Actions " + Sentence.uncapitalise(label);
       default -> label;
     };
@@ -143,6 +157,7 @@ public enum Measure {
           REVIEWS_CONCLUDED,
           REVIEWS_PUBLISHED,
           ACTIONS_COMPLETED,
+          ACTIONS_NOT_COMPLETED,
           ACTIONS_OPEN,
           ACTIONS_OVERDUE,
           IMPACT_CHECKED ->

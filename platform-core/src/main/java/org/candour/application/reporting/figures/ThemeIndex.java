@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.candour.application.common.request.RequestContext;
@@ -86,5 +87,16 @@ public final class ThemeIndex {
       }
     }
     return found;
+  }
+
+  /** Names the theme that most reviews found, unless there is a tie or only one review found it. */
+  public static Optional<String> leading(Map<Theme, List<CountedRow>> themes) {
+    int most = themes.values().stream().mapToInt(List::size).max().orElse(0);
+    List<String> names =
+        themes.entrySet().stream()
+            .filter(theme -> theme.getValue().size() == most)
+            .map(theme -> theme.getKey().name())
+            .toList();
+    return most > 1 && names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
   }
 }

@@ -26,17 +26,19 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
-import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
-import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Strictness;
 
@@ -77,21 +79,30 @@ record ActionTracker(CommandContext context) {
   private PastReview trackIn(
       PastReview review, Map<String, Selected> selected, NamedOwners owners) {
     List<PastItem> actions =
-        review.openActions().stream().filter(item -> selected.containsKey(item.id())).toList();
-    if (actions.isEmpty()) {
+        review.items(PastItem.Kind.ACTION).stream()
+            .filter(item -> selected.containsKey(item.id()))
+            .toList();
+    if (review.items().stream().map(PastItem::id).noneMatch(selected::containsKey)) {
       return review;
     }
     RequestContext.OpenedCase home =
         context.openCase(
             review.continuedIn().map(LiveCase::reference).orElseGet(() -> actionLog(review)));
-    Entries entries = new Entries(home, owners);
+    Entries entries = new Entries(home, owners, context.request());
+    if (review.continuedIn().isPresent()) {
+      review.items(PastItem.Kind.RECOMMENDATION).forEach(entries::recommend);
+    }
     for (PastItem action : actions) {
       Optional<String> recommendation =
           review
               .continuedIn()
               .flatMap(live -> review.item(action.parent()))
               .flatMap(entries::recommend);
-      entries.agree(action, Objects.requireNonNull(selected.get(action.id())), recommendation);
+      entries.agree(
+          action,
+          Objects.requireNonNull(selected.get(action.id())),
+          recommendation,
+          review.continuedIn().isPresent());
     }
     // A plan made elsewhere may have no measures of success. That is flagged, not refused.
     CommandOptions options = context.options().forFollowUp().with(Strictness.LENIENT);
@@ -137,10 +148,14 @@ record ActionTracker(CommandContext context) {
     private final NamedOwners owners;
     private final Set<PersonId> conflicted;
     private final String review;
+    private final LocalDate today;
+    private final Themes themes;
     private final List<JournalEvent> events = new ArrayList<>();
     private final Map<String, String> ids = new HashMap<>();
 
-    Entries(RequestContext.OpenedCase home, NamedOwners owners) {
+    Entries(RequestContext.OpenedCase home, NamedOwners owners, RequestContext request) {
+      this.today = LondonTime.dayOf(request.now());
+      this.themes = request.data().history().themes(today);
       this.home = home;
       this.owners = owners;
       this.conflicted = AccessRecord.of(Journal.of(home.journal().entries())).excluded().keySet();
@@ -163,11 +178,20 @@ record ActionTracker(CommandContext context) {
                 review,
                 Optional.empty(),
                 Map.of(Recommended.TEXT, new Value.Text(item.text()))));
+        List<String> inUse =
+            item.themes().stream()
+                .filter(theme -> themes.validate(List.of(theme), List.of()).isEmpty())
+                .limit(Themes.MAX_CHOSEN)
+                .toList();
+        if (!inUse.isEmpty()) {
+          events.add(new LearningEvent.RecommendationClassified(review, id, inUse));
+        }
       }
       return Optional.ofNullable(ids.get(item.id()));
     }
 
-    void agree(PastItem item, Selected selected, Optional<String> recommendation) {
+    void agree(
+        PastItem item, Selected selected, Optional<String> recommendation, boolean mayBeShared) {
       PastItem.Progress progress = item.progress();
       LocalDate due =
           selected
@@ -182,6 +206,17 @@ record ActionTracker(CommandContext context) {
       String agency = selected.agency().orElse(progress.agency());
       String id = "action-" + nextNumber(ActionAgreed.class);
       ids.put(item.id(), id);
+      Optional<PersonId> person =
+          NamedOwners.nameIn(item.notes())
+              .flatMap(name -> owners.find(name, agency))
+              .filter(named -> !conflicted.contains(named));
+      Map<String, Value> answers = new HashMap<>();
+      answers.put(ActionAgreed.TEXT, new Value.Text(item.text()));
+      answers.put(ActionAgreed.IMPORTED, new Value.YesNo(true));
+      if (agency.isEmpty() && mayBeShared) {
+        answers.put(ActionAgreed.OWNERS, new Value.Text(item.sharedBy()));
+      }
+      boolean postponed = progress.isOverdue(today) && !due.isBefore(today);
       events.add(
           new ActionAgreed(
               id,
@@ -189,24 +224,21 @@ record ActionTracker(CommandContext context) {
               Optional.empty(),
               recommendation,
               agency,
-              NamedOwners.nameIn(item.notes())
-                  .flatMap(name -> owners.find(name, agency))
-                  .filter(person -> !conflicted.contains(person)),
-              due,
-              Map.of(
-                  ActionAgreed.TEXT,
-                  new Value.Text(item.text()),
-                  ActionAgreed.IMPORTED,
-                  new Value.YesNo(true))));
-      if (progress.status() == ActionSummary.Status.IN_PROGRESS) {
+              person,
+              postponed ? progress.due().orElseThrow() : due,
+              answers));
+      if (postponed) {
         events.add(
-            new ActionReported(
+            new ActionChanged(
                 id,
-                ActionReported.Progress.UNDER_WAY,
+                agency,
+                person,
+                due,
                 Map.of(
-                    ActionReported.TEXT,
-                    new Value.Text("In progress when the plan was imported."))));
+                    ActionChanged.REASON,
+                    new Value.Text("A new date was set when the action was given to its owner."))));
       }
+      events.addAll(ImportedProgress.events(id, progress));
     }
 
     PastItem marked(PastItem item) {

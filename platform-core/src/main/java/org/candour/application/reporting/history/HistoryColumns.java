@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
@@ -55,7 +56,7 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
   static final String CHECKED = "checked";
 
   /** The label of {@link #AGENCY}, under which an owner's own words are kept in the notes. */
-  static final String AGENCY_LABEL = "Agency";
+  static final String AGENCY_LABEL = PastItem.OWNER_LABEL;
 
   /** The label of {@link #PERSON}, under which the name is kept in the notes. */
   static final String PERSON_LABEL = "Named person";
@@ -183,7 +184,10 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
             "Status",
             "rag, rag status, rag rating, brag, brag status, brag rating, *status",
             Arrays.stream(ActionSummary.Status.values())
-                .filter(status -> status != ActionSummary.Status.COMPLETED)
+                .filter(
+                    status ->
+                        status != ActionSummary.Status.COMPLETED
+                            && status != ActionSummary.Status.CLOSURE_REQUESTED)
                 .map(status -> new ImportOption(code(status), status.label()))
                 .toList()),
         column(

@@ -71,7 +71,8 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
     AccessScope scope =
         new AccessScope(request.person(), true, Set.of(), LondonTime.dayOf(request.now()));
     List<PastReview> stored = repository(request).all(request.partnership());
-    List<PastReview> visible = new VisibleHistory(request).among(stored);
+    VisibleHistory history = new VisibleHistory(request);
+    List<PastReview> visible = history.among(stored).stream().map(history::worded).toList();
     List<CaseRow> cases = request.tx().cases().accessibleTo(request.partnership(), scope);
     return new HistoryTarget(
         contents,
@@ -116,21 +117,6 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             Optional.of(
                 new VisibleHistory(request)
                     .all().stream().filter(review -> !review.openActions().isEmpty()).toList()));
-  }
-
-  /** Counts the open imported actions that no one has as a task. */
-  public int countOpenActions(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                canRead(request)
-                    ? new VisibleHistory(request)
-                        .withOpenActions().stream()
-                            .mapToInt(review -> review.openActions().size())
-                            .sum()
-                    : 0)
-        .orElse(0);
   }
 
   /**

@@ -102,24 +102,13 @@ final class PastItemMerger {
   /** Two schools can be matched to one agency, so an owner's own words are compared first. */
   private static boolean mayHaveOwner(PastItem item, Identity wanted) {
     String agency = item.progress().agency();
-    String words = ownerIn(item.notes());
+    String words = PastItem.ownerIn(item.notes());
     if (!words.isEmpty() && !wanted.owner().isEmpty()) {
       return HistoryTarget.key(words).equals(HistoryTarget.key(wanted.owner()));
     }
     return (agency + words).isEmpty()
         || (wanted.agency() + wanted.owner()).isEmpty()
         || agency.equals(wanted.agency());
-  }
-
-  /** Returns the owner as a file gave it, if that was not an agency's name. */
-  static String ownerIn(String notes) {
-    String label = HistoryColumns.AGENCY_LABEL + ": ";
-    return notes
-        .lines()
-        .filter(line -> line.startsWith(label))
-        .map(line -> line.substring(label.length()))
-        .findFirst()
-        .orElse("");
   }
 
   private PastItem blank(PastItem.Kind kind) {

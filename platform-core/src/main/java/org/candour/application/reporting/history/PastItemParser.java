@@ -10,6 +10,7 @@ import static org.candour.application.reporting.history.HistoryColumns.RECOMMEND
 import static org.candour.application.reporting.history.HistoryColumns.REVIEW;
 import static org.candour.application.reporting.history.HistoryColumns.THEMES;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -272,6 +273,8 @@ final class PastItemParser {
     String parent =
         saveRecommendation(cells, recommendation, themes, texts.isEmpty() ? notes : "", changes);
     List<String> toTrack = new ArrayList<>();
+    boolean intoCase =
+        options.contains(HistoryTarget.TRACK) && merger.review(review).continuedIn().isPresent();
     boolean tracked = false;
     for (String text : texts) {
       Identity identity =
@@ -281,7 +284,7 @@ final class PastItemParser {
               parent,
               text,
               progress.agency(),
-              PastItemMerger.ownerIn(notes),
+              PastItem.ownerIn(notes),
               cells.source());
       PastItem old = merger.find(review, identity);
       tracked |= old.tracked().isPresent();
@@ -294,15 +297,16 @@ final class PastItemParser {
               text,
               themes.orElse(old.themes()),
               false,
-              ActionProgressParser.merge(row, progress, old.progress()),
+              progressAfter(row, progress, old),
               cells.notes(old.notes()),
               cells.source());
       if (merger
           .repeated(review, identity)
           .noneMatch(earlier -> PastItemMerger.haveSameContent(earlier, action))) {
         save(row, review, old, action).ifPresent(changes::add);
-        if (old.tracked().isEmpty() && becomesTask(row, action)) {
-          if (toTrack.isEmpty()) {
+        if (old.tracked().isEmpty()
+            && (intoCase ? joinsCase(row, action) : becomesTask(row, action))) {
+          if (toTrack.isEmpty() && isTask(action.progress())) {
             NamedOwners.nameIn(action.notes())
                 .ifPresent(name -> row.note(recipient(name, action.progress().agency(), review)));
           }
@@ -311,8 +315,18 @@ final class PastItemParser {
         }
       }
     }
+    if (intoCase
+        && toTrack.isEmpty()
+        && merger
+            .review(review)
+            .item(parent)
+            .filter(made -> made.tracked().isEmpty())
+            .isPresent()) {
+      toTrack.add(parent);
+      changes.add(HistoryChange.TRACKED);
+    }
     if (tracked) {
-      String message = "Its owner already has this as a task, so it is updated under Actions.";
+      String message = "This is already an ordinary action, so it is updated under Actions.";
       if (changes.isEmpty()) {
         return row.reject(message);
       }
@@ -325,7 +339,9 @@ final class PastItemParser {
             .findFirst()
             .map(
                 first ->
-                    toTrack.isEmpty() || changes.size() == 1 ? first : first + ", with a task"),
+                    toTrack.isEmpty() || changes.size() == 1
+                        ? first
+                        : first + (intoCase ? ", in the case" : ", with a task")),
         List.of(
             ImportRow.excerpt(recommendation.text()),
             String.join("\n", texts),
@@ -350,7 +366,55 @@ final class PastItemParser {
     } else if (progress.status().isOpen() && !progress.hasOwnerAndDueDate()) {
       row.note("A task needs one agency and a due date. You can add what is missing after saving.");
     }
+    return isTask(progress);
+  }
+
+  private static boolean isTask(PastItem.Progress progress) {
     return progress.status().isOpen() && progress.hasOwnerAndDueDate();
+  }
+
+  /**
+   * A case takes an action of any status and any owner, but neither a date nor a status is made up.
+   */
+  private static boolean joinsCase(ImportRow row, PastItem action) {
+    PastItem.Progress progress = action.progress();
+    if (progress.due().isEmpty() || progress.status() == ActionSummary.Status.NOT_RECORDED) {
+      row.note(
+          "Until it has a due date and a status, only the business unit and the scrutineer see it in the case’s plan.");
+      return false;
+    }
+    if (progress.status().isOpen() && progress.agency().isEmpty()) {
+      row.note(
+          "Its owner is not one agency, so the business unit records its progress or chooses a lead.");
+    }
+    return true;
+  }
+
+  /** Importing a plan again cannot take an overdue action's date or status away. */
+  private PastItem.Progress progressAfter(ImportRow row, PastItem.Progress read, PastItem old) {
+    PastItem.Progress stored = old.progress();
+    PastItem.Progress merged = ActionProgressParser.merge(row, read, stored);
+    if (old.tracked().isPresent() || !stored.isOverdue(LondonTime.dayOf(target.now()))) {
+      return merged;
+    }
+    LocalDate missed = stored.due().orElseThrow();
+    PastItem.Progress kept =
+        new PastItem.Progress(
+            merged.agency(),
+            merged.status() == ActionSummary.Status.NOT_RECORDED
+                ? stored.status()
+                : merged.status(),
+            merged.due().filter(missed::isAfter).or(stored::due),
+            merged.done(),
+            merged.effect(),
+            merged.checked());
+    if (!kept.equals(merged)) {
+      row.note(
+          "It is overdue, so it still counts as due on "
+              + LondonTime.format(missed)
+              + ". If that date was a mistake, remove the action and import it again.");
+    }
+    return kept;
   }
 
   /** Says who gets the task for an action that names a person. */

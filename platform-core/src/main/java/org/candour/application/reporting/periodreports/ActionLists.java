@@ -1,11 +1,9 @@
 package org.candour.application.reporting.periodreports;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
@@ -13,27 +11,57 @@ import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
 /** Builds a section's lists of actions. Those that cannot be quoted are still accounted for. */
-record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
+record ActionLists(
+    DraftContext draft, PeriodReportTemplate.Section section, Figures figures, boolean forBoard) {
+  /** Whether a report stays with a board, so that it quotes actions as the board paper does. */
+  static boolean isForBoard(ReviewType type) {
+    return PeriodReportTemplate.of(type).orElseThrow().months() != ReportPeriod.YEAR
+        && ReportSignOff.publishing(type).findAny().isEmpty();
+  }
 
-  /** Lists the actions completed in the period, whenever their review took place. */
+  /** Counts the actions completed in the period. The panels of published reviews give examples. */
   ReportTable completed() {
     List<CountedRow> rows = figures.rows(Measure.ACTIONS_COMPLETED);
-    boolean partOfTotal =
-        draft.isPublic() && rows.size() < draft.figures.count(Measure.ACTIONS_COMPLETED);
-    return list(
-        counting(
-            table("action taken", "Actions completed", "Completed"), Measure.ACTIONS_COMPLETED),
-        rows,
-        row -> ReportPeriod.monthOf(row.day()),
+    List<CountedRow> dropped = figures.rows(Measure.ACTIONS_NOT_COMPLETED);
+    boolean partOfTotal = rows.size() < draft.figures.count(Measure.ACTIONS_COMPLETED);
+    String headline =
         "We completed "
             + Headlines.count(rows.size(), "action")
-            + (partOfTotal ? " from this work" : ""));
+            + (partOfTotal ? " from this work" : "")
+            + Headlines.dropped(dropped.size());
+    if (forBoard) {
+      return list(
+          counting(
+              table("action taken", "Actions completed", "Completed"), Measure.ACTIONS_COMPLETED),
+          rows,
+          row -> ReportPeriod.monthOf(row.day()),
+          headline);
+    }
+    TableDraft table =
+        counting(
+                new TableDraft(draft, section, "action taken", "Actions completed"),
+                Measure.ACTIONS_COMPLETED)
+            .columns("Progress", "Actions")
+            .ifEmpty("We completed no actions.");
+    if (!rows.isEmpty() || !dropped.isEmpty()) {
+      table
+          .count(Measure.ACTIONS_COMPLETED.label(), rows)
+          .count(Measure.ACTIONS_NOT_COMPLETED.label(), dropped);
+    }
+    if (rows.stream().anyMatch(row -> !draft.period.contains(row.review().published()))) {
+      draft.gap(
+          section,
+          "Completed actions are quoted only with a review that is published in the period. Summarise the others in the section’s text.");
+    }
+    return table.figures(headline, ReportTable.Layout.SENTENCE);
   }
 
   ReportTable overdue() {
@@ -90,11 +118,15 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             .flatMap(type -> draft.request.caller().framework().pathway(type).stream())
             .map(ReviewType::name)
             .toList();
-    return table.note(
-        "This counts only actions from: "
+    return table.defining(
+        "“"
+            + section.name()
+            + "” counts only actions from: "
             + String.join("; ", types)
             + ". The whole partnership had "
             + whole
+            + " "
+            + Sentence.uncapitalise(measure.label())
             + ".");
   }
 
@@ -116,7 +148,7 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     if (rows.isEmpty()) {
       table.ifEmpty(headline + ".");
     }
-    List<CountedRow> unquoted = new ArrayList<>();
+
     for (CountedRow row : rows.stream().sorted(Comparator.comparing(CountedRow::day)).toList()) {
       Optional<String> text = quote(row);
       if (text.isPresent()) {
@@ -127,31 +159,27 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             draft.quotations.label(row.review()),
             draft.owner(row),
             detail.apply(row));
-      } else {
-        unquoted.add(row);
       }
     }
-    draft
-        .byOwner(unquoted)
-        .forEach(
-            (owner, group) ->
-                table.line(
-                    group,
-                    Plural.count(group.size(), "confidential action"),
-                    "Not published",
-                    owner,
-                    group.stream().map(detail).distinct().collect(Collectors.joining(", "))));
-    if (!unquoted.isEmpty()) {
+
+    int unquoted = rows.size() - table.size();
+    if (unquoted > 0) {
       draft.gap(
           section,
-          "Actions from unpublished work are counted but not quoted. Summarise them in the section’s text.");
-      table.note("An action’s wording is confidential until it is cleared for publication.");
+          forBoard
+              ? "Actions that you cannot open, or that may identify a person, are counted but not quoted. The business unit may be able to send a fuller report."
+              : "Actions from unpublished work are counted but not quoted. Summarise them in the section’s text.");
+      table.note(
+          Plural.count(unquoted, "action is", "actions are") + " confidential, and so not listed.");
     }
     return table.list(headline, ReportTable.Layout.STANDARD);
   }
 
   /** A policy clears the actions of a type of matter by naming it in the report. */
   private Optional<String> quote(CountedRow row) {
+    if (forBoard && draft.today.canOpen(row.review())) {
+      return draft.quotations.actionForBoard(row.review(), row.action().orElseThrow().id());
+    }
     return row.review().kind() == ReviewSummary.Kind.MATTER
             && !section.counts().contains(row.review().type())
         ? Optional.empty()

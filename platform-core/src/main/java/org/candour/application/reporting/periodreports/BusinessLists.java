@@ -76,7 +76,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
     TableDraft table =
         table("attendance", "Attendance at meetings")
             .columns("Agency", "Expected", "Attended", "Share")
-            .note("Each member counts once for each meeting. A deputy counts as attending.");
+            .defining("Each member counts once for each meeting. A deputy counts as attending.");
     expected.values().removeIf(meetings -> meetings == 0);
     expected.forEach(
         (agency, meetings) -> {
@@ -96,7 +96,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
     TableDraft table =
         table("training", "Training")
             .columns("Course", "Participants", "Answers to the follow-up survey")
-            .note("Courses count on the day that they ended.");
+            .defining("Courses count on the day that they ended.");
     draft
         .recordedToDate()
         .filter(row -> framework.pathway(row.type()).filter(Course::isCourse).isPresent())

@@ -18,6 +18,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -28,7 +29,7 @@ import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
- * Reads the text that a report may quote, whoever asks. A review's text is cleared only while the
+ * Reads the text that a report may quote. A review's text is cleared for everyone only while the
  * review is published, and all text must pass the disclosure check.
  */
 final class CaseQuotations {
@@ -92,7 +93,7 @@ final class CaseQuotations {
                 .title()
                 .flatMap(text -> checked(row, text))
             : publishedOn(row).flatMap(day -> publishedTitle(row));
-    return title.orElseGet(() -> ReviewLists.kind(row));
+    return title.orElseGet(() -> PolicyWords.kind(row));
   }
 
   private Optional<String> publishedTitle(ReviewSummary row) {
@@ -161,7 +162,16 @@ final class CaseQuotations {
   }
 
   Optional<String> action(ReviewSummary row, String id) {
-    return quote(row, id, plan -> plan.action(id).flatMap(action -> text(action.description())));
+    return quote(row, id, description(id));
+  }
+
+  /** Quotes an action from a review that the caller can open, even if it is unpublished. */
+  Optional<String> actionForBoard(ReviewSummary row, String id) {
+    return read(row, id, description(id));
+  }
+
+  private static Function<ActionPlan, Optional<String>> description(String id) {
+    return plan -> plan.action(id).flatMap(found -> text(found.description()));
   }
 
   private Optional<String> quote(
@@ -169,6 +179,11 @@ final class CaseQuotations {
     if (row.kind() != ReviewSummary.Kind.MATTER && publishedOn(row).isEmpty()) {
       return Optional.empty();
     }
+    return read(row, id, live);
+  }
+
+  private Optional<String> read(
+      ReviewSummary row, String id, Function<ActionPlan, Optional<String>> live) {
     Optional<String> text =
         row.imported()
             ? past(row).flatMap(review -> review.item(id)).map(PastItem::text)
@@ -205,6 +220,9 @@ final class CaseQuotations {
         check.search(
             text,
             SearchScope.ofPublic(row.imported() ? CaseIdentifiers.none() : source(row).details()));
+    if (matches.restricted()) {
+      return false;
+    }
     return (purpose != DraftPurpose.RELEASE && today.canOpen(row))
         ? matches.shown().isEmpty()
         : matches.isEmpty();

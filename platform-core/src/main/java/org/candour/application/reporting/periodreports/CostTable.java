@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.commission.Commission;
@@ -30,13 +31,13 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
     TableDraft table =
         new TableDraft(draft, section, "costs", "Cost of reviews")
             .columns("Reviews", "Budget", "Spent")
-            .note(
+            .defining(
                 "Spending is the invoices dated in the period, less credits. A budget is for the whole of a review.")
             .ifEmpty("No invoices were recorded.");
     all.stream()
         .collect(
             Collectors.groupingBy(
-                spent -> ReviewLists.kind(spent.row().review()), TreeMap::new, Collectors.toList()))
+                spent -> PolicyWords.kind(spent.row().review()), TreeMap::new, Collectors.toList()))
         .forEach((kind, group) -> add(table, kind, group));
     if (all.isEmpty()) {
       draft.gap(section, "No invoices for reviews were recorded in this period.");

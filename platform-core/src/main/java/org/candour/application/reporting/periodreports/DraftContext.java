@@ -3,8 +3,11 @@ package org.candour.application.reporting.periodreports;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +35,10 @@ final class DraftContext {
   /** Whether outcomes must be hidden, because the caller is auditing a blind sample. */
   final boolean blind;
 
-  private final ReviewSummaries today;
+  /** The sentences of the closing note. */
+  final Set<String> definitions = new LinkedHashSet<>();
+
+  final ReviewSummaries today;
   private final DraftPurpose purpose;
   private final List<PeriodReportView.Gap> gaps = new ArrayList<>();
   private @Nullable ThemeIndex themes;
@@ -69,10 +75,26 @@ final class DraftContext {
 
   /** Whether a review is still running today, and has never been published. */
   boolean awaitsPublication(ReviewSummary review) {
+    return asToday(review).anyMatch(row -> row.isRunning() && row.published().isEmpty());
+  }
+
+  /** Returns when its report was withdrawn, even after the period. */
+  Optional<LocalDate> withdrawnOn(ReviewSummary review) {
+    return asToday(review).flatMap(row -> row.route().withdrawn().stream()).findFirst();
+  }
+
+  /** Such as "1 has since been withdrawn"; empty if none of these has been. */
+  Optional<String> withdrawals(List<CountedRow> rows) {
+    long withdrawn = rows.stream().filter(row -> withdrawnOn(row.review()).isPresent()).count();
+    return withdrawn == 0
+        ? Optional.empty()
+        : Optional.of(Headlines.have(withdrawn, rows.size()) + " since been withdrawn");
+  }
+
+  private Stream<ReviewSummary> asToday(ReviewSummary review) {
     return today.includingConflicts().stream()
-        .filter(row -> row.subject().equals(review.subject()))
-        .filter(row -> row.review().equals(review.review()))
-        .anyMatch(row -> row.isRunning() && row.published().isEmpty());
+        .filter(
+            row -> row.subject().equals(review.subject()) && row.review().equals(review.review()));
   }
 
   Map<Theme, List<CountedRow>> themes(Figures covered) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 
 /** The tables of a report's sections and its summary, worked out as at the end of its period. */
@@ -18,31 +19,34 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
           PeriodReportTemplate.Listing.COSTS);
 
   static DraftedTables of(
-      DraftContext draft,
-      PeriodReportTemplate template,
-      List<PeriodReportTemplate.Section> sections) {
-    List<ReportTable> tables = new ArrayList<>(List.of(new ReportBrief(draft, template).table()));
+      DraftContext draft, ReviewType type, List<PeriodReportTemplate.Section> sections) {
+    List<ReportTable> tables = new ArrayList<>();
     for (PeriodReportTemplate.Section section : sections) {
       section.shows().stream()
           .distinct()
-          .forEach(listing -> tables.addAll(tables(draft, section, listing)));
+          .forEach(listing -> tables.addAll(tables(draft, type, section, listing)));
       section
           .questions()
           .forEach(question -> tables.add(new PeopleTables(draft, section).answers(question)));
       section
           .registers()
-          .forEach(type -> tables.addAll(new RegisterTables(draft, section).of(type)));
+          .forEach(register -> tables.addAll(new RegisterTables(draft, section).of(register)));
       if (draft.quotations.takeOmissions()) {
         draft.gap(
             section,
             "Some text may identify a person, so it is not quoted. Summarise it in the section’s text.");
       }
     }
+    if (tables.stream().noneMatch(BoardPaperTables::holdsBlock)) {
+      tables.add(0, new ReportBrief(draft, PeriodReportTemplate.of(type).orElseThrow()).table());
+      tables.add(ClosingNote.of(draft.definitions));
+    }
     return new DraftedTables(tables, draft.gaps());
   }
 
   private static List<ReportTable> tables(
       DraftContext draft,
+      ReviewType type,
       PeriodReportTemplate.Section section,
       PeriodReportTemplate.Listing listing) {
     if (draft.blind && OUTCOMES.contains(listing)) {
@@ -53,7 +57,8 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
     }
     StatisticTables statistics = new StatisticTables(draft, section, draft.figures(section));
     ReviewLists reviews = new ReviewLists(draft, section, statistics.figures());
-    ActionLists actions = new ActionLists(draft, section, statistics.figures());
+    ActionLists actions =
+        new ActionLists(draft, section, statistics.figures(), ActionLists.isForBoard(type));
     BusinessLists business = new BusinessLists(draft, section);
     return switch (listing) {
       case REFERRALS -> List.of(statistics.referrals());
@@ -64,7 +69,7 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       case IMPACT -> List.of(statistics.impact());
       case COSTS -> List.of(new CostTable(draft, section).build());
       case CONCLUDED_REVIEWS -> List.of(reviews.published(), reviews.concluded());
-      case OPEN_REVIEWS -> List.of(reviews.open());
+      case OPEN_REVIEWS -> List.of(reviews.open(), reviews.delayed());
       case DECLINED -> List.of(reviews.declined());
       case ACTION_TAKEN -> List.of(actions.completed());
       case OVERDUE_ACTIONS -> List.of(actions.overdue());
@@ -72,6 +77,7 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       case EARLIER_ACTIONS -> List.of(actions.earlier());
       case ATTENDANCE -> List.of(business.attendance());
       case TRAINING -> List.of(business.training());
+      case BOARD_PAPER -> BoardPaperTables.draft(draft, section, type);
       case AUDITS -> List.of(business.audits());
     };
   }

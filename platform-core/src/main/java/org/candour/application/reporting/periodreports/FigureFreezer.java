@@ -42,7 +42,7 @@ public final class FigureFreezer {
                   DraftPurpose.RELEASE);
           Map<String, Value> answers =
               FrozenTables.write(
-                  DraftedTables.of(release, status.template(), status.template().sections())
+                  DraftedTables.of(release, status.matter().type(), status.template().sections())
                       .tables(),
                   new ReportQuotations(request.partnership(), request.tx(), request.data())
                       ::heldBy);

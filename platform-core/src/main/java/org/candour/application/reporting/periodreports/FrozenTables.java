@@ -165,11 +165,12 @@ final class FrozenTables {
   }
 
   /**
-   * Describes how the records now differ from the frozen tables. A report without a summary was
-   * frozen by a release that worded its tables differently, so only its plain numbers are compared.
+   * Describes how the records now differ from the frozen tables. A report without a closing note
+   * was frozen by a release that worded its tables differently, so only its plain numbers are
+   * compared.
    */
   static List<String> differences(List<ReportTable> frozen, List<ReportTable> current) {
-    boolean sameWording = frozen.stream().anyMatch(ReportBrief::isBrief);
+    boolean sameWording = ClosingNote.in(frozen).isPresent();
     List<String> found = new ArrayList<>();
     for (ReportTable now : read(write(current, source -> Set.of()))) {
       frozen.stream()

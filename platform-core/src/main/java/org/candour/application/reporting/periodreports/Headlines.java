@@ -1,12 +1,7 @@
 package org.candour.application.reporting.periodreports;
 
 import java.time.LocalDate;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.candour.application.reporting.figures.CountedRow;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.learning.Theme;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 
@@ -46,14 +41,15 @@ final class Headlines {
     return new Value.Money(pence).displayText().replaceFirst("\\.00$", "");
   }
 
-  /** Names the theme that most reviews found, unless there is a tie or only one review found it. */
-  static Optional<String> leadingTheme(Map<Theme, List<CountedRow>> themes) {
-    int most = themes.values().stream().mapToInt(List::size).max().orElse(0);
-    List<String> names =
-        themes.entrySet().stream()
-            .filter(theme -> theme.getValue().size() == most)
-            .map(theme -> theme.getKey().name())
-            .toList();
-    return most > 1 && names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
+  /** Returns "It has", "They have" or "2 have". */
+  static String have(long some, int all) {
+    return some == all
+        ? Plural.choose(all, "It has", "They have")
+        : some + Plural.choose(some, " has", " have");
+  }
+
+  /** Returns the clause that follows a count of completed actions, if any were dropped. */
+  static String dropped(int actions) {
+    return actions == 0 ? "" : ", and dropped " + actions;
   }
 }

@@ -155,6 +155,13 @@ record LocatedReport(
     return owner.isHeldBy(person, LondonTime.dayOf(time), seats);
   }
 
+  /** Whether it was taken down after publication. It is still approved. */
+  boolean isWithdrawn() {
+    return state() == PeriodReportView.State.APPROVED
+        && ReleaseStatus.all(matter.orElseThrow().loaded().journal().entries()).stream()
+            .anyMatch(release -> release.withdrawal().isPresent());
+  }
+
   PeriodReportView.State state() {
     if (matter.isEmpty()) {
       return PeriodReportView.State.NOT_STARTED;

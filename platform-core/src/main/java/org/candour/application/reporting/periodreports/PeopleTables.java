@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.application.reporting.periodreports.ReportTable.Layout;
 import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
@@ -63,10 +64,10 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
         .sorted(Comparator.comparingInt(theme -> -theme.getValue().size()))
         .limit(MAX_THEMES)
         .forEach(theme -> table.count(theme.getKey().name(), theme.getValue()));
-    table.emphasising(Headlines.leadingTheme(themes).isPresent() ? 1 : 0);
+    table.emphasising(ThemeIndex.leading(themes).isPresent() ? 1 : 0);
     boolean practiceOnly = withheld && themes.keySet().stream().noneMatch(Theme::describesPeople);
     return table.chart(
-        Headlines.leadingTheme(themes)
+        ThemeIndex.leading(themes)
             .map(
                 name ->
                     name

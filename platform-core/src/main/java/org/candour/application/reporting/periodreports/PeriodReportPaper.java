@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.application.reporting.board.PaperBlock;
+import org.candour.application.reporting.board.PaperLayout;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
@@ -19,15 +22,40 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
 
   /** Lays out a view whose tables are in the form that may be released. */
   static GeneratedPaper of(PeriodReportView report, Letterhead letterhead, boolean draft) {
-    return new PeriodReportPaper(report, letterhead, draft).build();
+    PeriodReportPaper paper = new PeriodReportPaper(report, letterhead, draft);
+    List<PaperBlock> blocks =
+        report.sections().stream()
+            .flatMap(section -> section.tables().stream())
+            .flatMap(table -> BoardPaperTables.block(table).stream())
+            .toList();
+    return blocks.isEmpty() ? paper.build() : paper.boardPaper(blocks);
+  }
+
+  private GeneratedPaper boardPaper(List<PaperBlock> blocks) {
+    List<Passage> written = new ArrayList<>();
+    for (PeriodReportView.Section section : report.sections()) {
+      written.addAll(
+          PaperLayout.written(section.template().name(), section.printed(draft).passages()));
+      written.addAll(
+          TablePassages.of(
+              section.tables().stream()
+                  .filter(table -> !BoardPaperTables.holdsBlock(table))
+                  .toList()));
+    }
+    return SectionedDocument.paper(
+            report.title(),
+            new PaperLayout(blocks).passages(PaperLayout.LAST_12_MONTHS, written),
+            SectionedDocument.SENSITIVE,
+            report.title().replace(",", ""),
+            draft,
+            letterhead)
+        .styled(PaperLayout.style(letterhead, report.title(), report.asAt()));
   }
 
   private GeneratedPaper build() {
     ReportOutline outline = ReportOutline.of(report);
-    // the chapters go first, so that the summary explains only what they do not
-    Definitions definitions = new Definitions();
-    List<Passage> chapters = definitions.withoutRepeats(chapters(outline));
-    List<Passage> passages = new ArrayList<>(definitions.withoutRepeats(report.summary()));
+    List<Passage> chapters = chapters(outline);
+    List<Passage> passages = new ArrayList<>(report.summary());
     outline.opening().forEach(section -> passages.addAll(section(section, "")));
 
     if (!report.isYearly()) {
@@ -41,19 +69,25 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
       }
     }
     passages.addAll(chapters);
+    if (!report.definitions().isEmpty()) {
+      passages.add(new Passage.Heading(Measure.HOW_COUNTED));
+      passages.add(new Passage.Note(report.definitions()));
+    }
     String name = report.title().replace(",", "");
     return SectionedDocument.paper(
-            report.type().name(),
-            passages,
-            report.isYearly() ? "" : "OFFICIAL",
-            name,
-            draft,
-            letterhead)
+            report.type().name(), passages, marking(), name, draft, letterhead)
         .styled(
             new ReportStyle(
                 report.period().label(),
                 letterhead.organisation() + ": " + name,
                 report.isYearly() ? Optional.of(cover()) : Optional.empty()));
+  }
+
+  private String marking() {
+    if (ActionLists.isForBoard(report.type())) {
+      return SectionedDocument.SENSITIVE;
+    }
+    return report.isYearly() ? "" : "OFFICIAL";
   }
 
   private List<Passage> chapters(ReportOutline outline) {

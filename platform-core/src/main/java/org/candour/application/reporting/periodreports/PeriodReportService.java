@@ -55,7 +55,8 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
       ReviewType type,
       ReportPeriod period,
       Optional<String> reference,
-      PeriodReportView.State state) {}
+      PeriodReportView.State state,
+      boolean withdrawn) {}
 
   /**
    * A person who can be asked to write a section.
@@ -90,7 +91,8 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
 
   private static Summary summary(LocatedReport report) {
     Optional<String> reference = report.matter().map(matter -> matter.row().reference());
-    return new Summary(report.type(), report.period(), reference, report.state());
+    return new Summary(
+        report.type(), report.period(), reference, report.state(), report.isWithdrawn());
   }
 
   /** Finds the report that a matter produces, if the user has access to it. */

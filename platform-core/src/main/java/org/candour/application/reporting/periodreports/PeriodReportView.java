@@ -22,6 +22,7 @@ import org.candour.domain.time.ReportPeriod;
  * @param frozenOn when the figures were frozen, while it is with its approvers or approved
  * @param whole whether the reader sees every section, rather than only those that they write
  * @param brief the lead and key figures; empty for the author of a section
+ * @param definitions the closing note on how its figures are counted; may be empty
  * @param gaps what cannot yet be evidenced
  * @param differences how the records have come to differ from the frozen figures
  */
@@ -31,12 +32,14 @@ public record PeriodReportView(
     ReportPeriod period,
     Optional<String> reference,
     State state,
+    boolean withdrawn,
     LocalDate asAt,
     Optional<LocalDate> frozenOn,
     boolean whole,
     boolean canEdit,
     Optional<ReportTable> brief,
     List<Section> sections,
+    String definitions,
     List<Gap> gaps,
     List<String> differences) {
 

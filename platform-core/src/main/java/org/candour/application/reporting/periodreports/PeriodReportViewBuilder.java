@@ -37,7 +37,7 @@ final class PeriodReportViewBuilder {
   DraftedTables draft(DraftPurpose purpose) {
     return DraftedTables.of(
         new DraftContext(request, report.period(), summaries, purpose),
-        report.template(),
+        report.type(),
         report.sections());
   }
 
@@ -54,9 +54,22 @@ final class PeriodReportViewBuilder {
         tables,
         List.of(),
         Optional.of(LondonTime.dayOf(frozen.get().metadata().recorded())),
-        new ReviewSummaryQuery(request).isAuditingBlind()
+        isBoardPaper(tables) || new ReviewSummaryQuery(request).isAuditingBlind()
             ? List.of()
-            : FrozenTables.differences(tables, draft(DraftPurpose.RELEASE).tables()));
+            : FrozenTables.differences(tables, comparable()));
+  }
+
+  /** A board's lists depend on what their sender could open, so only its figures are compared. */
+  private List<ReportTable> comparable() {
+    boolean forBoard = ActionLists.isForBoard(report.type());
+    return draft(DraftPurpose.RELEASE).tables().stream()
+        .filter(table -> !forBoard || table.kind() != ReportTable.Kind.LIST)
+        .toList();
+  }
+
+  /** A board paper gives the position on the day that it is sent, which is bound to change. */
+  private static boolean isBoardPaper(List<ReportTable> tables) {
+    return tables.stream().anyMatch(BoardPaperTables::holdsBlock);
   }
 
   PeriodReportView live(DraftedTables drafted) {
@@ -109,12 +122,14 @@ final class PeriodReportViewBuilder {
         report.period(),
         report.matter().map(matter -> matter.row().reference()),
         report.state(),
-        day.isAfter(report.period().last()) ? report.period().last() : day,
+        report.isWithdrawn(),
+        day.isAfter(report.period().last()) && !isBoardPaper(tables) ? report.period().last() : day,
         frozenOn,
         report.isWhole(),
         canEdit,
         tables.stream().filter(table -> ReportBrief.isBrief(table) && report.isWhole()).findFirst(),
         sections,
+        ClosingNote.in(tables).orElse(""),
         gaps,
         differences);
   }

@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
+import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -29,7 +31,11 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
   ReportTable table() {
     Figures figures = covering(section -> !section.shows().isEmpty());
     List<ReportTable.Line> lines = new ArrayList<>();
-    List<String> definitions = new ArrayList<>();
+    if (template.sections().stream().anyMatch(showing(PeriodReportTemplate.Listing.TIMELINESS))) {
+      new PolicyWords(figures)
+          .timeliness()
+          .ifPresent(share -> lines.add(draft.line(List.of(), share.figure(), share.caption())));
+    }
     for (Share share : shares(figures)) {
       if (share.total() > 0) {
         lines.add(
@@ -37,12 +43,7 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
                 List.of(),
                 share.part() + " of " + share.total(),
                 Plural.choose(share.total(), share.singular(), share.plural())));
-        definitions.add(share.measure().definition());
-        if (share.measure() == Measure.ON_TIME) {
-          Optional.of(figures.timelinessCaveat())
-              .filter(caveat -> !caveat.isEmpty())
-              .ifPresent(definitions::add);
-        }
+        draft.definitions.add(share.measure().explanation());
       }
     }
     return new ReportTable(
@@ -52,7 +53,7 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
         draft.isPublic() ? "The year in brief" : "The quarter in brief",
         List.of("Figure", "Meaning"),
         lines,
-        String.join(" ", definitions),
+        "",
         lead(figures),
         ReportTable.Layout.STANDARD,
         0);
@@ -60,18 +61,8 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
 
   private record Share(Measure measure, int part, int total, String singular, String plural) {}
 
-  private List<Share> shares(Figures figures) {
-    boolean hasTimeliness =
-        template.sections().stream().anyMatch(showing(PeriodReportTemplate.Listing.TIMELINESS));
-    Figures timed = figures.only(row -> hasTimeliness);
-    int onTime = timed.count(Measure.ON_TIME);
+  private static List<Share> shares(Figures figures) {
     return List.of(
-        new Share(
-            Measure.ON_TIME,
-            onTime,
-            onTime + timed.count(Measure.LATE),
-            "referral was considered on time",
-            "referrals were considered on time"),
         new Share(
             Measure.ACTIONS_COMPLETED,
             figures.count(Measure.ACTIONS_COMPLETED),
@@ -107,7 +98,11 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
         + " this year"
         + byPart(published)
         + "."
-        + Headlines.leadingTheme(themes)
+        + draft
+            .withdrawals(figures.rows(Measure.REVIEWS_PUBLISHED))
+            .map(text -> " " + text + ".")
+            .orElse("")
+        + ThemeIndex.leading(themes)
             .map(name -> " " + name + " was the most common practice theme.")
             .orElse("");
   }

@@ -73,7 +73,7 @@ record ReportOutline(List<PeriodReportView.Section> opening, List<Chapter> chapt
           "Reviews and learning";
       case ACTIONS, IMPACT, COSTS, OVERDUE_ACTIONS, INTENDED_ACTIONS, EARLIER_ACTIONS ->
           "Actions and results";
-      case ATTENDANCE, TRAINING, AUDITS -> GENERAL;
+      case ATTENDANCE, TRAINING, AUDITS, BOARD_PAPER -> GENERAL;
     };
   }
 }

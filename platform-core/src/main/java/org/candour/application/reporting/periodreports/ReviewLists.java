@@ -2,7 +2,9 @@ package org.candour.application.reporting.periodreports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,13 +12,16 @@ import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.periodreports.ReportTable.Layout;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.RecommendationSummary;
-import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
 /** Builds a section's lists of reviews. They give months, not days, and no case references. */
@@ -45,24 +50,34 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             .ifEmpty("No reviews were published.");
     Stream.concat(inPeriod.stream().sorted(Comparator.comparing(CountedRow::day)), since.stream())
         .forEach(row -> addPanel(table, row));
-    String headline =
-        inPeriod.isEmpty()
-            ? "We have published "
-                + Plural.count(since.size(), "review")
-                + " from this period since it ended"
-            : "We published "
-                + Plural.count(inPeriod.size(), "review")
-                + (since.isEmpty()
-                    ? ""
-                    : ", and " + since.size() + " more from this period since it ended");
-    return table.list(headline, Layout.PANELS);
+    if (inPeriod.isEmpty()) {
+      return table.list(
+          "We have published "
+              + PolicyWords.countFullReviews(since)
+              + " since "
+              + Headlines.date(draft.asAt()),
+          Layout.PANELS);
+    }
+    if (!since.isEmpty()) {
+      table.note(
+          "We also describe "
+              + Plural.count(since.size(), "review")
+              + " published since "
+              + Headlines.date(draft.asAt())
+              + ".");
+    }
+    return table.list(
+        "We published "
+            + PolicyWords.countFullReviews(inPeriod)
+            + draft.withdrawals(inPeriod).map(". "::concat).orElse(""),
+        Layout.PANELS);
   }
 
   private void addPanel(TableDraft table, CountedRow row) {
     ReviewSummary review = row.review();
     String label = draft.quotations.label(review);
     List<String> findings = draft.quotations.findings(review);
-    if (findings.isEmpty()) {
+    if (findings.isEmpty() && draft.withdrawnOn(review).isEmpty()) {
       draft.gap(section, "“" + label + "” has no findings or recommendations that can be quoted.");
     }
     warnIfImported(draft, section, review);
@@ -79,7 +94,12 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             .quotations
             .publishedOn(review)
             .map(ReportPeriod::monthOf)
-            .orElse(ReportPeriod.monthOf(row.day()) + ", not now public"),
+            .orElse(
+                ReportPeriod.monthOf(row.day())
+                    + draft
+                        .withdrawnOn(review)
+                        .map(day -> ", withdrawn " + ReportPeriod.monthOf(day))
+                        .orElse(", to agencies only")),
         String.join("\n", findings),
         agreed == 0 ? "" : progress,
         done.stream()
@@ -101,8 +121,9 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                 List.of(row),
                 draft.quotations.label(row.review()),
                 ReportPeriod.monthOf(row.day())));
-    long unpublished = rows.stream().filter(row -> !isPublished(row)).count();
-    String headline = "We concluded " + Plural.count(rows.size(), "review");
+    long withdrawn = rows.stream().filter(this::isWithdrawn).count();
+    long unpublished = rows.stream().filter(row -> !isPublished(row) && !isWithdrawn(row)).count();
+    String headline = "We concluded " + PolicyWords.countFullReviews(rows);
     if (unpublished > 0) {
       draft.gap(
           section,
@@ -111,8 +132,12 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           (unpublished == rows.size() ? ", which" : ", of which " + unpublished)
               + Plural.choose(unpublished, " has", " have")
               + " not been published";
-    } else {
+    } else if (withdrawn == 0) {
       headline += ", which " + Plural.choose(rows.size(), "has", "have") + " been published";
+    }
+    if (withdrawn > 0) {
+      headline +=
+          ". " + Headlines.have(withdrawn, rows.size()) + " been published and then withdrawn";
     }
     boolean repeatsPanels =
         unpublished == 0 && reviews(rows).equals(reviews(figures.rows(Measure.REVIEWS_PUBLISHED)));
@@ -134,7 +159,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
         row ->
             table.line(
                 List.of(row),
-                kind(row.review()),
+                PolicyWords.kind(row.review()),
                 ReportPeriod.monthOf(FullReviews.begun(row.review()))));
     return table.list(
         Headlines.onDay(draft.asAt())
@@ -149,13 +174,17 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     int all = underWay.size();
     long published = underWay.stream().filter(this::isPublished).count();
     long toCome = underWay.stream().filter(row -> draft.awaitsPublication(row.review())).count();
-    long finished = all - published - toCome;
+    long withdrawn = underWay.stream().filter(this::isWithdrawn).count();
+    long finished = all - published - withdrawn - toCome;
     List<String> sentences = new ArrayList<>();
     if (published > 0) {
-      sentences.add(have(published, all) + " since been published");
+      sentences.add(Headlines.have(published, all) + " since been published");
+    }
+    if (withdrawn > 0) {
+      sentences.add(Headlines.have(withdrawn, all) + " since been published and then withdrawn");
     }
     if (finished > 0) {
-      sentences.add(have(finished, all) + " since finished without a public report");
+      sentences.add(Headlines.have(finished, all) + " since finished without a public report");
     }
     if (toCome == all) {
       sentences.add(
@@ -169,10 +198,42 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     return String.join(". ", sentences);
   }
 
-  private static String have(long some, int all) {
-    return some == all
-        ? Plural.choose(all, "It has", "They have")
-        : some + Plural.choose(some, " has", " have");
+  /** Counts the reviews that were held up in the period, each by its latest kind of delay. */
+  ReportTable delayed() {
+    Map<DelayKind, List<CountedRow>> byKind = new EnumMap<>(DelayKind.class);
+    for (ReviewSummary review : figures.reviews()) {
+      review.delays().stream()
+          .filter(delay -> delay.ended().filter(draft.period.first()::isAfter).isEmpty())
+          .max(Comparator.comparing(Delay::since))
+          .ifPresent(
+              delay ->
+                  byKind
+                      .computeIfAbsent(delay.kind(), kind -> new ArrayList<>())
+                      .add(new CountedRow(review, delay.since())));
+    }
+    TableDraft table =
+        table("delayed reviews", "Reviews delayed")
+            .columns("Reason", "Reviews")
+            .defining("A delay does not move a time limit.")
+            .ifEmpty("No reviews were delayed.");
+    List<String> clauses = new ArrayList<>();
+    byKind.forEach(
+        (kind, rows) -> {
+          table.count(kind.label(), rows);
+          clauses.add(
+              Headlines.were(rows.size(), "review")
+                  + " "
+                  + Sentence.uncapitalise(kind.statusText()));
+        });
+    long waiting = figures.reviews().stream().filter(review -> review.delay().isPresent()).count();
+    return table.figures(
+        "During the period, "
+            + Sentence.and(clauses)
+            + ". "
+            + Headlines.onDay(draft.asAt())
+            + Headlines.were(waiting, "review")
+            + " still delayed",
+        Layout.SENTENCE);
   }
 
   ReportTable declined() {
@@ -211,6 +272,10 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     }
   }
 
+  private boolean isWithdrawn(CountedRow row) {
+    return draft.withdrawnOn(row.review()).isPresent();
+  }
+
   private boolean isPublished(CountedRow row) {
     return draft.quotations.publishedOn(row.review()).isPresent();
   }
@@ -223,15 +288,6 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           section,
           "Text from imported reviews has not been searched for the names of their own subjects. Check that it identifies no one before you send the report.");
     }
-  }
-
-  /** Returns the name of the review that was decided on, or else of the record's type. */
-  static String kind(ReviewSummary review) {
-    return review
-        .decision()
-        .filter(made -> made.concepts().stream().anyMatch(ReviewConcepts.FULL_OUTCOMES::contains))
-        .map(ReviewSummary.Decision::label)
-        .orElse(review.typeName());
   }
 
   private TableDraft table(String name, String title) {

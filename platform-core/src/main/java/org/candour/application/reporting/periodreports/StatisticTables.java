@@ -1,11 +1,11 @@
 package org.candour.application.reporting.periodreports;
 
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,12 +14,12 @@ import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.periodreports.ReportTable.Layout;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.summary.ActionSummary;
-import org.candour.engine.summary.ReviewConcepts;
 
 /** Builds a section's counts of the partnership's work, none of which is ever withheld. */
 record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
@@ -42,7 +42,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .count("Closed", closed)
             .count("Open at the end", open)
             .defining(Measure.REFERRALS, Measure.CLOSED);
-    people(received).ifPresent(table::note);
+    CountedRow.people(received, "received").ifPresent(table::note);
     Optional<String> elsewhere = figures.ledElsewhere();
     long carried =
         Stream.concat(closed.stream(), open.stream())
@@ -67,19 +67,6 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             : Layout.SENTENCE);
   }
 
-  private static Optional<String> people(List<CountedRow> received) {
-    Map<String, Integer> byCase = new HashMap<>();
-    received.forEach(row -> byCase.put(row.review().subject(), 1 + row.review().furtherSubjects()));
-    int people = byCase.values().stream().mapToInt(Integer::intValue).sum();
-    return people == byCase.size()
-        ? Optional.empty()
-        : Optional.of(
-            Plural.count(received.size(), "review received is", "reviews received are")
-                + " about "
-                + people
-                + " people.");
-  }
-
   ReportTable decisions() {
     List<CountedRow> decided = figures.rows(Measure.DECISIONS);
     TableDraft table =
@@ -88,10 +75,8 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .defining(Measure.DECISIONS)
             .ifEmpty("No decisions were made.");
     Function<CountedRow, String> outcome = row -> row.review().decision().orElseThrow().label();
-    Predicate<CountedRow> statutory =
-        row ->
-            row.review().decision().orElseThrow().concepts().stream()
-                .anyMatch(ReviewConcepts.STATUTORY_OUTCOMES::contains);
+    PolicyWords words = new PolicyWords(figures);
+    Predicate<CountedRow> statutory = Set.copyOf(words.statutory())::contains;
     decided.stream()
         .sorted(
             Comparator.comparing((CountedRow row) -> !statutory.test(row)).thenComparing(outcome))
@@ -99,10 +84,19 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         .forEach(table::count);
     table.emphasising((int) decided.stream().filter(statutory).map(outcome).distinct().count());
     long reviews = decided.stream().filter(statutory).count();
-    String led =
-        Plural.choose(decided.size(), ", which", ", and " + reviews) + " led to a statutory review";
+    if (table.size() == 1) {
+      String result =
+          reviews > 0
+              ? Plural.choose(reviews, ", which ", ", and each ") + words.ledTo()
+              : ". The outcome"
+                  + Plural.choose(decided.size(), "", " of each")
+                  + " was “"
+                  + outcome.apply(decided.get(0))
+                  + "”";
+      return table.chart(words.held() + result, Layout.SENTENCE);
+    }
     return table.chart(
-        "We made " + Plural.count(decided.size(), "decision") + (reviews == 0 ? "" : led),
+        words.held() + (reviews == 0 ? "" : ", and " + reviews + " " + words.ledTo()),
         Layout.STANDARD);
   }
 
@@ -119,25 +113,29 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         table("timeliness", "Timeliness of reviews that have a time limit")
             .columns("First time limit", "Reviews")
             .defining(Measure.ON_TIME);
+    PolicyWords words = new PolicyWords(figures);
+    List<String> sentences = new ArrayList<>();
+    words.timelinessByType().forEach(share -> sentences.add(share.sentence()));
     String caveat = figures.timelinessCaveat();
-    if (caveat.isEmpty()) {
-      table.ifEmpty("No review with a time limit reached its first milestone.");
-    } else {
-      table.note(caveat);
+    if (total > 0) {
+      table.count("Within the limit", onTime).count("After the limit", late);
+    } else if (!caveat.isEmpty()) {
+      sentences.add("We could not measure whether decisions were on time");
     }
-    if (total == 0) {
-      return table.chart("We could not measure whether decisions were on time", Layout.SENTENCE);
+    List<CountedRow> overdue = words.overdue();
+    if (!overdue.isEmpty()) {
+      sentences.add(
+          Headlines.onDay(draft.asAt())
+              + Headlines.were(overdue.size(), PolicyWords.noun(overdue))
+              + " overdue");
     }
-    table.count("Within the limit", onTime).count("After the limit", late);
-    return table.chart(
-        "We considered "
-            + Plural.count(onTime.size(), "referral")
-            + " on time, and "
-            + (late.isEmpty()
-                ? "none was"
-                : late.size() + Plural.choose(late.size(), " was", " were"))
-            + " late",
-        Layout.SENTENCE);
+    if (!caveat.isEmpty()) {
+      table.defining("Timeliness in “" + section.name() + "”. " + caveat);
+    }
+    if (sentences.isEmpty()) {
+      table.ifEmpty("No time limit was met or missed.");
+    }
+    return table.chart(String.join(". ", sentences), Layout.SENTENCE);
   }
 
   ReportTable actions() {
@@ -150,7 +148,8 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
       table
           .count("Completed in the period", actions.completed())
           .count("In progress at the end", actions.inProgress())
-          .count("Overdue at the end", actions.overdue());
+          .count("Overdue at the end", actions.overdue())
+          .count(Measure.ACTIONS_NOT_COMPLETED.label(), actions.dropped());
     }
     return table.chart("", Layout.OMITTED);
   }
@@ -159,8 +158,14 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     ActionGroups actions = figures.actions();
     TableDraft table =
         table("by agency", "Actions by agency")
-            .columns("Agency", "Completed", "In progress", "Overdue", "Total")
-            .defining(Measure.ACTIONS_COMPLETED)
+            .columns(
+                "Agency",
+                "Completed",
+                "In progress",
+                "Overdue",
+                Measure.ACTIONS_NOT_COMPLETED.label(),
+                "Total")
+            .defining(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_NOT_COMPLETED)
             .ifEmpty("No agency had an action.");
     for (String owner : draft.byOwner(actions.all()).keySet()) {
       addActions(table, owner, actions.filter(row -> draft.owner(row).equals(owner)));
@@ -170,7 +175,8 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     }
     return table.figures(
         "We completed "
-            + Headlines.share(actions.completed().size(), actions.all().size(), "action"),
+            + Headlines.share(actions.completed().size(), actions.all().size(), "action")
+            + Headlines.dropped(actions.dropped().size()),
         Layout.TOTALLED);
   }
 
@@ -181,6 +187,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         String.valueOf(actions.completed().size()),
         String.valueOf(actions.inProgress().size()),
         String.valueOf(actions.overdue().size()),
+        String.valueOf(actions.dropped().size()),
         String.valueOf(actions.all().size()));
   }
 

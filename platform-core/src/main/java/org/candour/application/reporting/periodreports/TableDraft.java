@@ -15,6 +15,7 @@ final class TableDraft {
   private final String title;
   private final List<ReportTable.Line> lines = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> definitions = new ArrayList<>();
   private List<String> columns = List.of();
   private String ifEmpty = "";
   private int emphasised;
@@ -47,7 +48,13 @@ final class TableDraft {
   }
 
   TableDraft defining(Measure... measures) {
-    Stream.of(measures).map(Measure::definition).forEach(notes::add);
+    Stream.of(measures).map(Measure::explanation).forEach(definitions::add);
+    return this;
+  }
+
+  /** Adds a sentence to the report's closing note, if this table is printed. */
+  TableDraft defining(String sentence) {
+    definitions.add(sentence);
     return this;
   }
 
@@ -80,6 +87,9 @@ final class TableDraft {
 
   private ReportTable build(ReportTable.Kind kind, String headline, ReportTable.Layout layout) {
     boolean empty = lines.isEmpty() && !ifEmpty.isEmpty();
+    if (!empty && layout != ReportTable.Layout.OMITTED) {
+      draft.definitions.addAll(definitions);
+    }
     return new ReportTable(
         section.id() + "--" + name.replace(' ', '-'),
         section.id(),

@@ -62,16 +62,18 @@ final class TablePassages {
   }
 
   static List<Passage> ofBrief(ReportTable brief) {
-    Passage lead = new Passage.Lead(brief.headline());
-    return brief.lines().isEmpty()
-        ? List.of(lead)
-        : List.of(
-            lead,
-            new Passage.KeyFigures(
-                brief.rows().stream()
-                    .map(cells -> new Passage.KeyFigures.Figure(cells.get(0), cells.get(1)))
-                    .toList()),
-            new Passage.Note(brief.note()));
+    List<Passage> passages = new ArrayList<>(List.of(new Passage.Lead(brief.headline())));
+    if (!brief.lines().isEmpty()) {
+      passages.add(
+          new Passage.KeyFigures(
+              brief.rows().stream()
+                  .map(cells -> new Passage.KeyFigures.Figure(cells.get(0), cells.get(1)))
+                  .toList()));
+    }
+    if (!brief.note().isEmpty()) {
+      passages.add(new Passage.Note(brief.note()));
+    }
+    return passages;
   }
 
   private static List<Passage> body(ReportTable table) {

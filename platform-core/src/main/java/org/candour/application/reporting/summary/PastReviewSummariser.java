@@ -10,9 +10,11 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.DueDates;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ImportedDeadline;
 import org.candour.engine.summary.RecommendationSummary;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -61,6 +63,15 @@ public record PastReviewSummariser(PartnershipData data) {
             .map(item -> new RecommendationSummary(item.id(), dates.learned(), Optional.empty()))
             .toList(),
         actions);
+  }
+
+  /** Returns the time limits that are running for an imported review. */
+  public List<ImportedDeadline.Due> deadlines(ReviewSummary review) {
+    return review.isRunning() && review.received().getYear() >= FIRST_YEAR_MEASURED
+        ? type(review.type())
+            .map(type -> new ImportedDeadline(type, review, data.calendar()).running())
+            .orElse(List.of())
+        : List.of();
   }
 
   /** Returns a review type from the latest version of the policy that has it. */
@@ -137,7 +148,7 @@ public record PastReviewSummariser(PartnershipData data) {
         true,
         Optional.of(item.parent()).filter(parent -> !parent.isEmpty()),
         item.progress().agency(),
-        item.progress().due(),
+        item.progress().due().map(DueDates::of),
         status,
         item.progress().done().filter(day -> status == ActionSummary.Status.REPORTED_DONE),
         effect,

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -58,11 +59,6 @@ public record ReviewSummaryQuery(RequestContext request) {
             .anyMatch(listed -> listed.access().auditingBlind().contains(request.person().value()));
   }
 
-  /** Returns enough to count any period since a day, without working out who may open what. */
-  public ReviewSummaries readToCount(LocalDate since) {
-    return toCount(cases(since), history().activeSince(request.partnership(), since));
-  }
-
   /** Returns enough to count the actions that are overdue today, however many cases there are. */
   public ReviewSummaries readToCountOverdueActions() {
     LocalDate today = LondonTime.dayOf(request.now());
@@ -82,6 +78,40 @@ public record ReviewSummaryQuery(RequestContext request) {
             summary -> !summary.hasExpired(request.now()));
     cases.values().removeIf(CaseSummary::isSettled);
     return toCount(cases, history().activeWithoutItems(request.partnership(), since));
+  }
+
+  /**
+   * Reads what may be late today, however much closed history there is.
+   *
+   * @param excluded the ids of the cases to leave out
+   */
+  public UnfinishedWork readUnfinished(Set<String> excluded, boolean withHistory) {
+    List<SummaryRepository.CaseAndSummary> found =
+        repository().withUnfinishedWork(request.partnership()).stream()
+            .filter(each -> !excluded.contains(each.inCase().id()))
+            .toList();
+    Map<String, CaseSummary> cases = current(found, summary -> !summary.hasExpired(request.now()));
+    List<PastReview> imported =
+        withHistory
+            ? history().withLateActions(request.partnership(), LondonTime.dayOf(request.now()))
+            : List.of();
+    PastReviewSummariser past = new PastReviewSummariser(request.data());
+    return new UnfinishedWork(
+        found.stream()
+            .map(SummaryRepository.CaseAndSummary::inCase)
+            .collect(
+                Collectors.toMap(row -> row, row -> Objects.requireNonNull(cases.get(row.id())))),
+        imported.stream()
+            .filter(
+                review ->
+                    review.continuedIn().filter(live -> excluded.contains(live.id())).isEmpty())
+            .map(
+                review ->
+                    review.withItems(
+                        review.items().stream().filter(item -> item.tracked().isEmpty()).toList()))
+            .map(past::summarise)
+            .toList(),
+        () -> access(cases, imported, excluded));
   }
 
   /** Returns the cases' summaries by id, after rebuilding those that are missing or of no use. */
@@ -108,7 +138,13 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   private ReviewSummaries read(Map<String, CaseSummary> cases, List<PastReview> imported) {
     return new ReviewSummaries(
-        LondonTime.dayOf(request.now()), rows(cases, imported), access(cases, imported));
+        LondonTime.dayOf(request.now()),
+        rows(cases, imported),
+        access(
+            cases,
+            imported,
+            Set.copyOf(
+                request.tx().parties().casesExcluding(request.partnership(), request.person()))));
   }
 
   private Map<String, CaseSummary> cases(LocalDate since) {
@@ -143,7 +179,7 @@ public record ReviewSummaryQuery(RequestContext request) {
   }
 
   private Function<ReviewSummary, ReviewSummaries.Access> access(
-      Map<String, CaseSummary> cases, List<PastReview> imported) {
+      Map<String, CaseSummary> cases, List<PastReview> imported, Set<String> conflicts) {
     AccessScope scope =
         AccessScope.of(
             Engine.accessProfile(
@@ -151,8 +187,7 @@ public record ReviewSummaryQuery(RequestContext request) {
                 request.data().appointments(),
                 request.person(),
                 request.now()));
-    Set<String> conflicts =
-        Set.copyOf(request.tx().parties().casesExcluding(request.partnership(), request.person()));
+
     Set<SummaryRepository.ReviewKey> read =
         scope.everyCase()
             ? Set.of()

@@ -44,7 +44,7 @@ final class TrackedActions {
         moved.add(key.get());
         key.map(live::get).ifPresent(now -> actions.add(now.continuing(past)));
       } else {
-        live.computeIfPresent(key.get(), (same, now) -> now.openSince(past));
+        live.computeIfPresent(key.get(), (same, now) -> now.precededBy(past));
       }
     }
     return summary.withActions(actions);

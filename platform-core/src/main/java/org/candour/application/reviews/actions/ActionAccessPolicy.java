@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
@@ -22,8 +23,10 @@ import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.actions.CaseActions;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 
@@ -77,6 +80,33 @@ public record ActionAccessPolicy(RequestContext request) {
         ? Optional.of(
             new VisibleActions(row, caseFile.journal(), whole, CaseActions.of(assessment, plan)))
         : Optional.empty();
+  }
+
+  /** Returns the visible actions of a case, without assessing it if its listing shows them all. */
+  public List<ActionStatus> actionsIn(CaseListings.Listed listed) {
+    CaseFile caseFile = request.data().cases().file(listed.row());
+    List<ActionStatus> all = CaseActions.in(caseFile, request.now()).plan().actions();
+    Set<String> agencies = representedAgencies(authority());
+    boolean seesAll =
+        request.listings().opens(listed)
+            && !request.listings().awaitsDeclaration(listed)
+            && !listed.access().blind()
+            && RestrictedContent.in(caseFile.journal()).quotations().isEmpty()
+            && all.stream()
+                .allMatch(
+                    action ->
+                        listed
+                            .access()
+                            .showsPlan(request.accessProfile(), agencies, action.review()));
+    return seesAll
+        ? all
+        : visibleIn(listed.row()).map(seen -> seen.plan().actions()).orElse(List.of());
+  }
+
+  private Set<String> representedAgencies(Authority authority) {
+    return request.caller().agencies().stream()
+        .filter(id -> authority.represents(request.person(), id))
+        .collect(Collectors.toSet());
   }
 
   private Authority authority() {
@@ -134,10 +164,7 @@ public record ActionAccessPolicy(RequestContext request) {
   private ActionAccessScope scope() {
     Authority authority = authority();
     ActionOwners owners = new ActionOwners(authority, Set.of());
-    Set<String> agencies =
-        request.caller().agencies().stream()
-            .filter(agency -> authority.represents(request.person(), agency))
-            .collect(Collectors.toSet());
+    Set<String> agencies = representedAgencies(authority);
     AccessProfile profile = request.accessProfile();
     return new ActionAccessScope(
         profile.person(),

@@ -1,5 +1,8 @@
 package org.candour.application.reviews.actions;
 
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,37 +30,66 @@ record ActionListQuery(
     this(request, new ActionAccessPolicy(request).listed(), new HashMap<>());
   }
 
-  ListRows.Page<ActionView> page(ActionSearchCriteria criteria, int number) {
-    List<ActionItem> rows = rows(criteria);
+  /** The place of a live or an imported action in the list, before its text is read. */
+  private record Row(LocalDate due, Optional<ActionItem> live, Optional<ImportedAction> imported) {}
+
+  ListRows.Page<ListedAction> page(
+      ActionSearchCriteria criteria, int number, boolean withImported) {
+    List<Row> rows = rows(criteria, withImported);
     long skipped = (number - 1L) * PAGE;
     if (criteria.text().isBlank()) {
       return toPage(views(rows.stream().skip(skipped).limit(PAGE).toList()), number, rows.size());
     }
-    List<ActionView> found = matching(rows, criteria);
+    List<ListedAction> found = matching(rows, criteria);
     return toPage(found.stream().skip(skipped).limit(PAGE).toList(), number, found.size());
   }
 
-  /** Returns all matching actions, for export or printing. */
-  List<ActionView> unpaged(ActionSearchCriteria criteria) {
-    return logAccess(matching(rows(criteria), criteria));
+  /** Returns all matching actions, for export. */
+  List<ListedAction> unpaged(ActionSearchCriteria criteria, boolean withImported) {
+    return logAccess(matching(rows(criteria, withImported), criteria));
   }
 
-  private List<ActionItem> rows(ActionSearchCriteria criteria) {
+  static List<ActionView> live(List<ListedAction> listed) {
+    return listed.stream()
+        .filter(ActionView.class::isInstance)
+        .map(ActionView.class::cast)
+        .toList();
+  }
+
+  private List<Row> rows(ActionSearchCriteria criteria, boolean withImported) {
     request.listings().refreshExpired();
-    return actions.matching(criteria.filter(LondonTime.dayOf(request.now())));
+    List<Row> rows = new ArrayList<>();
+    for (ActionItem item : actions.matching(criteria.filter(LondonTime.dayOf(request.now())))) {
+      rows.add(new Row(item.row().by(), Optional.of(item), Optional.empty()));
+    }
+    if (withImported) {
+      for (ImportedAction past : new ImportedActionQuery(request).matching(criteria)) {
+        rows.add(
+            new Row(
+                past.item().progress().due().orElse(LocalDate.MAX),
+                Optional.empty(),
+                Optional.of(past)));
+      }
+    }
+    rows.sort(Comparator.comparing(Row::due));
+    return rows;
   }
 
-  private List<ActionView> matching(List<ActionItem> rows, ActionSearchCriteria criteria) {
+  private List<ListedAction> matching(List<Row> rows, ActionSearchCriteria criteria) {
     return views(rows).stream().filter(criteria::matchesText).toList();
   }
 
-  private ListRows.Page<ActionView> toPage(List<ActionView> views, int number, long total) {
+  private ListRows.Page<ListedAction> toPage(List<ListedAction> views, int number, long total) {
     return new ListRows.Page<>(logAccess(views), number, PAGE, total);
   }
 
   /** Writes an access log entry for each case shown, as when the case is opened. */
-  private List<ActionView> logAccess(List<ActionView> views) {
-    Set<String> references = views.stream().map(ActionView::reference).collect(Collectors.toSet());
+  private List<ListedAction> logAccess(List<ListedAction> views) {
+    if (views.stream().anyMatch(ImportedAction.class::isInstance)) {
+      new ImportedActionQuery(request).logAccess();
+    }
+    Set<String> references =
+        live(views).stream().map(ActionView::reference).collect(Collectors.toSet());
     request
         .accessLog()
         .logAccesses(
@@ -71,19 +103,25 @@ record ActionListQuery(
     return views;
   }
 
-  private List<ActionView> views(List<ActionItem> items) {
-    read.putAll(actions.read(items));
-    ActionViewBuilder builder = new ActionViewBuilder(request);
-    return items.stream()
+  private List<ListedAction> views(List<Row> rows) {
+    read.putAll(actions.read(rows.stream().flatMap(row -> row.live().stream()).toList()));
+    Map<String, ImportedAction> imported =
+        new ImportedActionQuery(request)
+            .read(rows.stream().flatMap(row -> row.imported().stream()).toList());
+    List<ListedAction> views = new ArrayList<>();
+    for (Row row : rows) {
+      row.live().flatMap(this::view).ifPresent(views::add);
+      row.imported().map(past -> imported.get(past.item().id())).ifPresent(views::add);
+    }
+    return views;
+  }
+
+  private Optional<ActionView> view(ActionItem item) {
+    return Optional.ofNullable(read.get(item.row().caseId()))
         .flatMap(
-            item ->
-                Optional.ofNullable(read.get(item.row().caseId()))
-                    .flatMap(
-                        seen ->
-                            seen.plan()
-                                .action(item.row().action())
-                                .map(action -> builder.of(seen, action)))
-                    .stream())
-        .toList();
+            seen ->
+                seen.plan()
+                    .action(item.row().action())
+                    .map(action -> new ActionViewBuilder(request).of(seen, action)));
   }
 }

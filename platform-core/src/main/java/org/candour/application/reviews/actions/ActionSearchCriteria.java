@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.engine.assessment.ActionStatus.State;
+import org.candour.engine.summary.ActionSummary;
 
 /**
  * Search criteria for actions across all cases.
@@ -59,27 +61,34 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
     return new ActionSearchCriteria("", "", ProgressFilter.OPEN, "");
   }
 
-  /**
-   * Widens the open filter to all actions, because a board reviewing what has changed also needs
-   * the completed ones.
-   */
-  public ActionSearchCriteria forABoard() {
-    return which == ProgressFilter.OPEN
-        ? new ActionSearchCriteria(agency, type, ProgressFilter.ALL, text)
-        : this;
-  }
-
   ActionFilter filter(LocalDate today) {
     ActionFilter all =
         new ActionFilter(
             nonBlank(agency), nonBlank(type), ActionFilter.all().states(), Optional.empty(), false);
     return switch (which) {
       case OPEN -> all.in(state -> state.isOpen() || state.waits());
-      case OVERDUE -> all.in(State::isOpen).before(today);
+      case OVERDUE -> all.in(State::isOutstanding).before(today);
       case WAITING -> all.in(State::waits);
       case CLOSED -> all.in(state -> !state.isOpen() && !state.waits());
       case ALL -> all;
     };
+  }
+
+  /**
+   * Applies every criterion but the text. An action without a status is neither open nor closed.
+   */
+  boolean matches(ImportedAction action, LocalDate today) {
+    PastItem.Progress progress = action.item().progress();
+    return (agency.isBlank() || agency.equals(progress.agency()))
+        && (type.isBlank() || type.equals(action.review().type()))
+        && switch (which) {
+          case OPEN -> progress.status().isOpen();
+          case OVERDUE -> progress.isOverdue(today);
+          case WAITING -> false;
+          case CLOSED ->
+              !progress.status().isOpen() && progress.status() != ActionSummary.Status.NOT_RECORDED;
+          case ALL -> true;
+        };
   }
 
   private static Optional<String> nonBlank(String text) {
@@ -90,22 +99,34 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
    * Returns whether the search text occurs in the action's reference, owner, description, reports
    * or recommendation. Accents, punctuation and spacing need not match.
    */
-  boolean matchesText(ActionView view) {
+  boolean matchesText(ListedAction action) {
     String wanted = TextInput.strip(TextInput.singleLine(text)).toLowerCase(Locale.UK);
     List<String> terms = SearchNormaliser.terms(wanted);
     return wanted.isEmpty()
-        || Stream.of(
-                Stream.of(
-                    view.reference(), view.owner(), view.action().description().displayText()),
-                view.recommendation().stream(),
-                view.action().updates().stream()
-                    .flatMap(update -> update.text().stream())
-                    .map(Value::displayText))
-            .flatMap(Function.identity())
+        || searchable(action)
             .anyMatch(
                 field ->
                     field.toLowerCase(Locale.UK).contains(wanted)
                         || (!terms.isEmpty()
                             && SearchNormaliser.matchesConsecutively(field, terms)));
+  }
+
+  private static Stream<String> searchable(ListedAction action) {
+    if (action instanceof ImportedAction past) {
+      return Stream.of(
+          past.reference(),
+          past.owner(),
+          past.item().text(),
+          past.item().notes(),
+          past.recommendation().orElse(""));
+    }
+    ActionView view = (ActionView) action;
+    return Stream.of(
+            Stream.of(view.reference(), view.owner(), view.action().description().displayText()),
+            view.recommendation().stream(),
+            view.action().updates().stream()
+                .flatMap(update -> update.text().stream())
+                .map(Value::displayText))
+        .flatMap(Function.identity());
   }
 }

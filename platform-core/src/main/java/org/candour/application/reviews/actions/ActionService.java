@@ -22,6 +22,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
@@ -119,10 +120,32 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
                     Map.of(ActionReported.TEXT, new Value.Text(command.text())))));
   }
 
+  /** Returns what was imported for a case, if the user may read imported history. */
+  public Optional<PastReview> importedPlan(TenantUser user, String reference) {
+    return queries.find(
+        user,
+        ReadKind.PAPER,
+        request ->
+            request.data().caseOf(reference).flatMap(new ImportedActionQuery(request)::planOf));
+  }
+
   /** Returns a page of actions across all cases, earliest due first, and logs the access. */
   public ListRows.Page<ActionView> list(TenantUser user, ActionSearchCriteria criteria, int page) {
+    ListRows.Page<ListedAction> found = page(user, criteria, page, false);
+    return new ListRows.Page<>(
+        ActionListQuery.live(found.rows()), page, found.size(), found.total());
+  }
+
+  /** Like {@link #list}, with the imported actions that the user may read. */
+  public ListRows.Page<ListedAction> listWithImported(
+      TenantUser user, ActionSearchCriteria criteria, int page) {
+    return page(user, criteria, page, true);
+  }
+
+  private ListRows.Page<ListedAction> page(
+      TenantUser user, ActionSearchCriteria criteria, int page, boolean withImported) {
     return queries
-        .read(user, request -> new ActionListQuery(request).page(criteria, page))
+        .read(user, request -> new ActionListQuery(request).page(criteria, page, withImported))
         .orElseGet(() -> new ListRows.Page<>(List.of(), page, ActionListQuery.PAGE, 0));
   }
 
@@ -139,7 +162,9 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   /** Returns all matching actions. */
   public List<ActionView> listAll(TenantUser user, ActionSearchCriteria criteria) {
     return queries
-        .read(user, request -> new ActionListQuery(request).unpaged(criteria))
+        .read(
+            user,
+            request -> ActionListQuery.live(new ActionListQuery(request).unpaged(criteria, false)))
         .orElse(List.of());
   }
 
@@ -147,7 +172,12 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   public SpreadsheetDownload file(TenantUser user, ActionSearchCriteria criteria) {
     LocalDate today = LondonTime.dayOf(queries.now());
     return new SpreadsheetDownload(
-        "actions-" + today, new ActionExport(listAll(user, criteria), today));
+        "actions-" + today,
+        new ActionExport(
+            queries
+                .read(user, request -> new ActionListQuery(request).unpaged(criteria, true))
+                .orElse(List.of()),
+            today));
   }
 
   /** Returns the ids of overdue actions, by case reference. */

@@ -40,7 +40,8 @@ public record ActionView(
     boolean isReporter,
     Map<String, String> names,
     Optional<LocalDate> checkDue,
-    Optional<Option> type) {
+    Optional<Option> type)
+    implements ListedAction {
 
   public ActionView {
     origin = List.copyOf(origin);
@@ -102,6 +103,11 @@ public record ActionView(
         .flatMap(ActionStatus.Update::text)
         .map(text -> text.displayText())
         .orElse("");
+  }
+
+  /** Returns why its due date was last changed, or an empty string. */
+  public String movedBecause() {
+    return action.movedBecause().map(Value::displayText).orElse("");
   }
 
   /** Returns the measure of success, or an empty string. */

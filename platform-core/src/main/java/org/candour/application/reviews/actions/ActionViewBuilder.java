@@ -37,7 +37,7 @@ record ActionViewBuilder(RequestContext request) {
             .isPresent(),
         seen.whole(),
         action,
-        request.caller().framework().register().agencyName(action.agency()),
+        action.ownerIn(request.caller().framework().register()),
         action
             .recommendation()
             .flatMap(seen.plan()::recommendation)

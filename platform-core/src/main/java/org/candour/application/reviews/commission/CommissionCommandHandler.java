@@ -22,14 +22,11 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.CaseVisibilityFilter;
-import org.candour.engine.access.RecipientResolver;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.people.InvitedPerson;
@@ -178,18 +175,12 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
           Reason.authority("Only people who can read the whole review can write to its reviewer.")
               .withRemedy("Ask the business unit to send your request."));
     }
-    long sequence =
-        append(
-            List.of(
-                new CommissionEvent.ReviewerAsked(
-                    review.id(),
-                    command.by(),
-                    text(CommissionEvent.MESSAGE, Optional.of(command.text())))));
-    ReviewStatus whole = opened.assessment().review(review.id()).orElseThrow();
-    email(
-        new RecipientResolver(opened.caseFile(), opened.assessment(), whole)
-            .people(new Owner.HolderOf(review.step().appoints().orElseThrow(), review.role())),
-        sequence);
+    append(
+        List.of(
+            new CommissionEvent.ReviewerAsked(
+                review.id(),
+                command.by(),
+                text(CommissionEvent.MESSAGE, Optional.of(command.text())))));
   }
 
   private void reply(CommissionCommand.ReplyAsReviewer command, CommissionView.OfReview review) {

@@ -4,13 +4,11 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
@@ -24,8 +22,6 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relatives;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
-import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Drafts a letter for its sender to edit. Anyone might open it, so it gives only the first names of
@@ -113,9 +109,9 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
       case DELAY ->
           List.of(
               "I am sorry to tell you that " + review + " is taking longer than we expected.",
-              "This is because ["
+              "This is because "
                   + delayReason()
-                  + "]. We now expect to finish by "
+                  + ". We now expect to finish by "
                   + expectedFinish()
                   + ", and we will keep you updated.");
       case REPORT ->
@@ -155,28 +151,23 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
         .orElse("[date]");
   }
 
-  /**
-   * The recorded reason was not written for the family, so it stays in brackets for the sender to
-   * check.
-   */
+  /** A relative may be a suspect, so the letter gives only the kind of delay, in neutral words. */
   private String delayReason() {
-    return extendedDeadline().stream()
-        .flatMap(
-            deadline ->
-                Journal.of(view.caseView().history())
-                    .active()
-                    .map(KnownEntry::event)
-                    .filter(
-                        event ->
-                            event instanceof ProgressEvent.Extended extended
-                                && extended.review().equals(deadline.review())
-                                && deadline.day().equals(Optional.of(extended.until()))))
-        .flatMap(event -> Stream.ofNullable(event.answers().get("reason")))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .reduce((earlier, later) -> later)
-        .map(reason -> "check that this can be shared: " + reason.displayText())
-        .orElse("give the reason");
+    return view.caseView().assessment().reviews().stream()
+        .flatMap(review -> review.delay().stream())
+        .findFirst()
+        .map(delay -> inNeutralWords(delay.kind()))
+        .orElse("[give the reason]");
+  }
+
+  private static String inNeutralWords(DelayKind kind) {
+    return switch (kind) {
+      case CRIMINAL_PROCEEDINGS, INQUEST, COURT_PROCEEDINGS, INVESTIGATION ->
+          "we need to wait for a separate process to finish";
+      case INFORMATION -> "we are waiting for some information";
+      case REVIEWER -> "we are waiting for a reviewer to be available";
+      case OTHER -> "some of the work needs more time";
+    };
   }
 
   private Optional<LocalDate> publicationDay() {

@@ -19,6 +19,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.document.pdf.GeneratedPaper;
@@ -27,7 +28,6 @@ import org.candour.domain.form.TextInput;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.engine.documents.CommentTask;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -128,18 +128,13 @@ public record DocumentService(
   }
 
   /** Returns the drafts that the user has to comment on, and those with comments to answer. */
-  public List<CommentTask> tasks(TenantUser user) {
+  public List<OpenTaskItem> tasks(TenantUser user) {
     return queries.read(user, DocumentService::tasks).orElse(List.of());
   }
 
   /** Returns the caller's tasks within an existing request. */
-  public static List<CommentTask> tasks(RequestContext request) {
-    return TaskQuery.of(request).casesWith(Task.Kind.COMMENT, Task.Kind.ANSWER_COMMENTS).stream()
-        .filter(request::hasAccess)
-        .map(caseId -> request.data().cases().load(caseId, request.now()))
-        .flatMap(loaded -> CommentTask.in(loaded.caseFile(), loaded.assessment()).stream())
-        .filter(task -> task.person().equals(request.person()))
-        .toList();
+  public static List<OpenTaskItem> tasks(RequestContext request) {
+    return TaskQuery.of(request).personal(Task.Kind.COMMENT, Task.Kind.ANSWER_COMMENTS);
   }
 
   /**

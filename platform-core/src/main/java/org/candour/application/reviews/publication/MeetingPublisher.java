@@ -1,5 +1,6 @@
 package org.candour.application.reviews.publication;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ public record MeetingPublisher(
     String body,
     String meeting) {
   /** A meeting that a person has been asked to confirm. */
-  public record Waiting(String body, String meeting, String title) {}
+  public record Waiting(String body, String meeting, String title, Instant since) {}
 
   /** Returns the meetings that wait for the caller. */
   public static List<Waiting> waiting(RequestContext request) {
@@ -64,7 +65,10 @@ public record MeetingPublisher(
         if (submission(request, task.body(), meeting).equals(Optional.of(sent))) {
           waiting.add(
               new Waiting(
-                  task.body(), meeting, meetings(request).preview(task.body(), meeting).title()));
+                  task.body(),
+                  meeting,
+                  meetings(request).preview(task.body(), meeting).title(),
+                  sent.metadata().recorded()));
         } else {
           repository.remove(request.partnership(), task);
         }

@@ -32,7 +32,8 @@ import org.candour.engine.reports.ReviewAnswer;
  * Drafts the tables of a report from the record's dates, names and choices. They are changed by
  * correcting the record.
  */
-record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout layout) {
+record ReportDrafter(
+    ReviewRecord record, ReportTemplate template, ReportLayout layout, boolean tabulatesDeaths) {
 
   private static final String NOT_RECORDED = "Not recorded";
 
@@ -64,7 +65,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
     }
     List<ReviewAnswer> answers =
         record.answers().in(section, template).stream()
-            .filter(answer -> !answer.isNarrative())
+            .filter(answer -> !answer.isNarrative() && !isInSubjectsTable(answer))
             // the table of relatives replaces a referral's own list of them
             .filter(answer -> !listsRelatives(section) || answer.field().kind() != FieldKind.GROUP)
             .toList();
@@ -77,6 +78,14 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
             .toList());
     tables.add(0, new Passage.Table(section.name(), ReportSection.DETAIL_COLUMNS, details));
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
+  }
+
+  private boolean isInSubjectsTable(ReviewAnswer answer) {
+    return tabulatesDeaths
+        && answer.field().meaning() == Meaning.SUBJECT_DIED
+        && record.family().subjects().size() > 1
+        && template.sections().stream()
+            .anyMatch(section -> section.shows().contains(ReportTemplate.Listing.FAMILY));
   }
 
   /** A fact that is each subject's own, or that differs between them, is given for each of them. */
@@ -159,7 +168,10 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
                     List.of(
                         action.description().displayText(),
                         action.person().map(person -> record.personName(person) + ", ").orElse("")
-                            + record.agencyName(action.agency()),
+                            + action
+                                .sharedBy()
+                                .map(Value::displayText)
+                                .orElseGet(() -> record.agencyName(action.agency())),
                         LondonTime.format(action.by())))
             .toList());
   }

@@ -17,6 +17,7 @@ enum ReportLayout {
 
   private static final int FIRST_WITH_SOURCES = 3;
   private static final int FIRST_IN_MARKDOWN = 3;
+  private static final int FIRST_TABULATING_DEATHS = 3;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {
@@ -33,6 +34,12 @@ enum ReportLayout {
   /** Whether drafted text gives its sources and dates. */
   static boolean citesSources(ReportStatus status) {
     return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT) >= FIRST_WITH_SOURCES;
+  }
+
+  /** Whether the table of subjects alone says which of them died. */
+  static boolean tabulatesDeaths(ReportStatus status) {
+    return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT)
+        >= FIRST_TABULATING_DEATHS;
   }
 
   /** Returns the format of drafted text. */

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,19 +11,14 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandRunner;
-import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.document.pdf.GeneratedPaper;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.reports.ReportTask;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Strictness;
 
@@ -139,31 +133,19 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the caller's report tasks within an existing request. */
   public static List<ReportTask> tasks(RequestContext request) {
-    List<ReportTask> tasks = new ArrayList<>();
-    for (String caseId :
-        TaskQuery.of(request)
-            .casesWith(
-                Task.Kind.SIGN_OFF_REPORT,
-                Task.Kind.CHANGE_REPORT,
-                Task.Kind.RELEASE,
-                Task.Kind.WRITE_SECTION)) {
-      LoadedCase loaded = request.data().cases().load(caseId, request.now());
-      Assessment assessment = loaded.assessment();
-      String reference = assessment.reference().orElseThrow();
-      List<JournalEntry> journal = loaded.journal().entries();
-      for (ReviewStatus review : assessment.reviews()) {
-        if (request.reads(caseId, review.review())) {
-          ReportTask.of(reference, assessment, journal, review.review(), request.person())
-              .ifPresent(tasks::add);
-          tasks.addAll(
-              ReportTask.ofReleases(
-                  reference, assessment, journal, review.review(), request.person()));
-        }
-      }
-      if (request.hasAccess(caseId)) {
-        tasks.addAll(ReportTask.ofSections(assessment, journal, request.person()));
-      }
-    }
-    return tasks.stream().distinct().toList();
+    return TaskQuery.of(request)
+        .personal(
+            Task.Kind.SIGN_OFF_REPORT,
+            Task.Kind.CHANGE_REPORT,
+            Task.Kind.RELEASE,
+            Task.Kind.WRITE_SECTION)
+        .stream()
+        .filter(
+            item ->
+                item.task().kind() == Task.Kind.WRITE_SECTION
+                    || request.reads(item.caseId(), item.task().review()))
+        .map(item -> ReportTask.of(request, item))
+        .distinct()
+        .toList();
   }
 }

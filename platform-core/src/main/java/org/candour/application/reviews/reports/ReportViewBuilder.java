@@ -140,7 +140,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       ReportStatus status,
       ReportLayout layout,
       UncheckedText unchecked) {
-    ReportDrafter drafter = new ReportDrafter(record, template, layout);
+    ReportDrafter drafter =
+        new ReportDrafter(record, template, layout, ReportLayout.tabulatesDeaths(status));
     SectionTextDrafter texts =
         new SectionTextDrafter(
             record,

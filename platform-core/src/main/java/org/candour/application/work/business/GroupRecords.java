@@ -5,7 +5,6 @@ import java.util.List;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.MeetingRow;
-import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
 
 /**
@@ -13,6 +12,7 @@ import org.candour.domain.pathway.ReviewType;
  *
  * @param registers those that hold something
  * @param minutes the meetings that have confirmed minutes, newest first
+ * @param duties all its recurring tasks, whether or not they are due
  * @param types the types of matter that it owns
  */
 public record GroupRecords(
@@ -21,5 +21,5 @@ public record GroupRecords(
     GroupWork work,
     List<MatterService.Summary> registers,
     List<MeetingRow> minutes,
-    List<RecurringDuty> duties,
+    List<OpenItem> duties,
     List<ReviewType> types) {}

@@ -19,4 +19,19 @@ public record GroupWork(
     Optional<LocalDate> meetBy,
     boolean canOpenMeetings,
     boolean canBook,
-    List<OpenItem> items) {}
+    List<OpenItem> items) {
+  /** Returns a copy without the recurring tasks and passed items. */
+  public GroupWork onlyMatters() {
+    return new GroupWork(
+        group,
+        holders,
+        nextMeeting,
+        meetBy,
+        canOpenMeetings,
+        canBook,
+        items.stream()
+            .filter(
+                item -> item.kind() == OpenItem.Kind.MATTER || item.kind() == OpenItem.Kind.REPORT)
+            .toList());
+  }
+}

@@ -59,7 +59,7 @@ public record OpenBusinessService(QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** An audit or course is offered as a case only to a user who cannot start it as a matter. */
+  /** An audit or course is offered as a case only if the policy has no such matter. */
   private static List<ReviewType> startableTypes(RequestContext request, BusinessOwners owners) {
     if (request.caller().closed()) {
       return List.of();
@@ -70,9 +70,6 @@ public record OpenBusinessService(QueryRunner queries) {
             .toList();
     Stream<ReviewType> cases =
         owners.framework().assuranceTypes().stream()
-            .filter(
-                type ->
-                    matters.stream().noneMatch(matter -> matter.concept().equals(type.concept())))
             .filter(
                 type ->
                     request.caller().inBusinessUnit()
@@ -109,9 +106,7 @@ public record OpenBusinessService(QueryRunner queries) {
             .filter(register -> register.total() > 0 && owners.of(register.type()).equals(group))
             .toList(),
         work.canOpenMeetings() ? withMinutes(request, group.id()) : List.of(),
-        owners.framework().duties().values().stream()
-            .filter(duty -> owners.of(duty).equals(group))
-            .toList(),
+        new OpenWorkQuery(request, owners).dutiesOf(group),
         owners.framework().matterTypes().stream()
             .filter(type -> owners.of(type).equals(group))
             .toList());

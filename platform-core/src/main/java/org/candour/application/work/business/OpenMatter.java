@@ -81,7 +81,10 @@ record OpenMatter(
             .isPresent();
   }
 
-  /** Returns its row, which takes the date of its recurring task if its next step has none. */
+  /**
+   * Returns its row, which takes the date of its recurring task if that is overdue or its next step
+   * has none.
+   */
   OpenItem item(Optional<OpenItem.Due> recurring) {
     LocalDate today = LondonTime.dayOf(request.now());
     return new OpenItem(
@@ -91,10 +94,14 @@ record OpenMatter(
         Stream.of(kind(), amount(), origin(), progress())
             .flatMap(Optional::stream)
             .collect(Collectors.joining(". ")),
-        matter
-            .nextTask()
-            .flatMap(task -> task.timing().due())
-            .map(due -> OpenItem.Due.of(due.before(), due.target(), request))
+        recurring
+            .filter(OpenItem.Due::overdue)
+            .or(
+                () ->
+                    matter
+                        .nextTask()
+                        .flatMap(task -> task.timing().due())
+                        .map(due -> OpenItem.Due.of(due.before(), due.target(), request)))
             .or(this::firstActionDue)
             .or(() -> recurring),
         decision()

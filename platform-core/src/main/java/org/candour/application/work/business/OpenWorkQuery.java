@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.request.RequestContext;
@@ -14,12 +15,14 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
+import org.candour.application.meetings.DueDuty;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.application.meetings.business.PassedItem;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingRecorders;
@@ -61,7 +64,7 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
         recurring.stream()
             .filter(
                 row ->
-                    !row.state().equals(DueRow.DORMANT)
+                    (!row.state().equals(DueRow.DORMANT) || !request.now().isBefore(row.dueAt()))
                         && row.dueAt().isBefore(request.now().plus(DueRow.NOTICE))
                         && matters.stream().noneMatch(matter -> matter.carriesOut(row)))
             .toList();
@@ -69,7 +72,10 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
       BusinessGroup owner = owners.of(duty);
       earliest(notStarted.stream().filter(row -> row.step().equals(duty.id()) && follows(owner)))
           .ifPresent(
-              due -> items.computeIfAbsent(owner, group -> new ArrayList<>()).add(item(duty, due)));
+              due ->
+                  items
+                      .computeIfAbsent(owner, group -> new ArrayList<>())
+                      .add(item(duty, "Recurring task", Optional.of(due))));
     }
 
     List<MeetingRow> meetings =
@@ -84,6 +90,25 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
                 work ->
                     request.caller().inBusinessUnit()
                         || !owners.includes(work.group(), request.person())))
+        .toList();
+  }
+
+  List<OpenItem> dutiesOf(BusinessGroup group) {
+    Map<String, OpenItem.Due> dates =
+        DueDuty.all(request).stream()
+            .collect(
+                Collectors.toMap(
+                    due -> due.duty().id(),
+                    due ->
+                        OpenItem.Due.of(LondonTime.endOf(due.dates().binding()), false, request)));
+    return duties()
+        .filter(duty -> owners.of(duty).equals(group))
+        .map(
+            duty ->
+                item(
+                    duty,
+                    Sentence.capitalise(duty.frequencyText()),
+                    Optional.ofNullable(dates.get(duty.id()))))
         .toList();
   }
 
@@ -135,7 +160,7 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
         Optional.empty());
   }
 
-  private OpenItem item(RecurringDuty duty, OpenItem.Due due) {
+  private OpenItem item(RecurringDuty duty, String kind, Optional<OpenItem.Due> due) {
     return new OpenItem(
         OpenItem.Kind.RECURRING_TASK,
         duty.id(),
@@ -144,8 +169,8 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
             .filter(type -> !type.steps().isEmpty())
             .map(ReviewType::name)
             .orElse(duty.name()),
-        "Recurring task. With " + owners.nameOf(duty.owner()),
-        Optional.of(due),
+        kind + ". With " + owners.nameOf(duty.owner()),
+        due,
         Optional.empty());
   }
 

@@ -9,16 +9,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.HomeListRepository;
 import org.candour.application.common.store.HomeListRepository.HomeList;
-import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
-import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateListQuery;
+import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
@@ -26,17 +29,15 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.Task;
 
 /**
- * Builds the {@link HomeView}, running only the queries that the caller's role needs.
+ * Reads the home page, running only the queries that the caller's role needs.
  *
  * @param withRows the lists that are worth reading
  */
 record HomeQuery(
-    RequestContext request,
-    WorkListQueries lists,
-    AccessScope to,
-    Set<HomeList> withRows,
-    AssignedActionQuery actions) {
-  /** The dated tasks, and the undated ones, shown beside other content. */
+    RequestContext request, WorkListQueries lists, AccessScope to, Set<HomeList> withRows) {
+  private static final int TASK_ROWS = 7;
+
+  /** The dated tasks, and the undated ones, in a {@link HomeView}. */
   private static final int TASKS = 6;
 
   /** The tasks shown to an agency contact, whose home page is only their tasks. */
@@ -59,8 +60,7 @@ record HomeQuery(
         request,
         lists,
         withRows.contains(HomeList.EXCLUSIONS) ? scope : scope.excludedFromNoCase(),
-        withRows,
-        new AssignedActionQuery(request));
+        withRows);
   }
 
   static boolean requiresDeclarations(RequestContext request) {
@@ -80,19 +80,72 @@ record HomeQuery(
         chair ? Optional.of(new FigureQuery(request).headlines()) : Optional.empty();
     return new HomeView(
         request.caller(),
-        request.now(),
-        isNewcomer(),
         tasks(contact ? REQUESTS : TASKS),
-        pending(chair),
-        to.everyCase() || chair ? new LiveReviewQuery(lists, to).find(end) : LiveReviews.NONE,
+        chair
+            ? new TaskQuery(request, to)
+                .ofKinds(Task.Kind.APPROVE, Task.Kind.SIGN_OFF_REPORT, Task.Kind.RELEASE)
+            : List.of(),
+        oversees() ? new LiveReviewQuery(lists, to).find(end) : LiveReviews.NONE,
         meetings,
         to.everyCase() ? Optional.empty() : meetings.stream().findFirst().map(ahead::details),
         request.caller().inBusinessUnit() ? overdueActions() : List.of(),
         figures.flatMap(HomeQuery::timeliness),
-        figures.map(FigureQuery.Headlines::totals).orElse(List.of()),
-        contact || role == PrimaryRole.REVIEWER
-            ? BusinessUnitContact.find(request, Optional.empty())
+        contact());
+  }
+
+  HomeToday page(ReferenceDataCache cache, boolean mailServer) {
+    Caller caller = request.caller();
+    Optional<LateListQuery.Outline> outline =
+        oversees() ? Optional.of(new LateListQuery(request).outline(withRows)) : Optional.empty();
+    Optional<LateCounts> late = outline.map(LateListQuery.Outline::counts);
+    MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
+    List<ListRows.MeetingRow> meetings =
+        to.everyCase()
+            ? List.of()
+            : ahead.until(LondonTime.endOf(today().plusDays(MEMBER_MEETING_DAYS)));
+    return new HomeToday(
+        caller,
+        request.now(),
+        isNewcomer(),
+        late,
+        new OwnTaskQuery(this, cache, mailServer, late.filter(counts -> caller.inBusinessUnit()))
+            .pressing(caller.role() == PrimaryRole.AGENCY_CONTACT ? REQUESTS : TASK_ROWS),
+        outline
+            .map(found -> new LiveReviewQuery(lists, to).worstFirst(found.overdueReviews()))
+            .orElse(LiveReviews.NONE),
+        meetings,
+        meetings.stream().findFirst().map(ahead::details),
+        contact());
+  }
+
+  OwnTaskQuery ownTasks(ReferenceDataCache cache, boolean mailServer) {
+    return new OwnTaskQuery(
+        this,
+        cache,
+        mailServer,
+        request.caller().inBusinessUnit()
+            ? Optional.of(new LateListQuery(request).counts(withRows))
             : Optional.empty());
+  }
+
+  MonthAhead monthAhead() {
+    Instant end = LondonTime.endOf(today().plusDays(CALENDAR_DAYS));
+    return new MonthAhead(
+        request.caller(),
+        request.now(),
+        to.everyCase() ? new LiveReviewQuery(lists, to).find(end) : LiveReviews.NONE,
+        new MeetingsAheadQuery(request, to).until(end));
+  }
+
+  private boolean oversees() {
+    return to.everyCase() || request.caller().role() == PrimaryRole.CHAIR;
+  }
+
+  private Optional<BusinessUnitContact> contact() {
+    PrimaryRole role = request.caller().role();
+    return role == PrimaryRole.AGENCY_CONTACT || role == PrimaryRole.REVIEWER
+        ? BusinessUnitContact.find(request, Optional.empty())
+        : Optional.empty();
   }
 
   private LocalDate today() {
@@ -107,28 +160,13 @@ record HomeQuery(
   }
 
   HomeView.Tasks tasks(int maximum) {
-    ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, maximum);
+    ListRows.Page<ListRows.WorkRow> dated = new OwnWork(request, to).first(maximum);
     ListRows.Page<ListRows.OpenTask> undated = new TaskQuery(request, to).undated(true, maximum);
     return new HomeView.Tasks(
         dated.rows(),
         undated.rows(),
         dated.total() + undated.total(),
         dated.more() || undated.more());
-  }
-
-  private HomeView.Pending pending(boolean withApprovals) {
-    return new HomeView.Pending(
-        request.caller().inBusinessUnit() && withRows.contains(HomeList.ACCESS_REQUESTS)
-            ? lists.requests(to)
-            : List.of(),
-        lists.recordsToConfirm(),
-        withRows.contains(HomeList.SUBMITTED_DRAFTS)
-            ? new PolicyApprovers(request).toApprove()
-            : Optional.empty(),
-        withApprovals
-            ? new TaskQuery(request, to)
-                .ofKinds(Task.Kind.APPROVE, Task.Kind.SIGN_OFF_REPORT, Task.Kind.RELEASE)
-            : List.of());
   }
 
   private List<HomeView.AgencyCount> overdueActions() {

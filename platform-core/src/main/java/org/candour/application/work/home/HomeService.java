@@ -9,29 +9,73 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.engine.tasks.Task;
 
 /** Queries for the home page. Results are empty for a user with no role in the partnership. */
 public record HomeService(QueryRunner queries) {
 
-  /** Returns the home page for the user's role. */
+  /** Returns the summary that the API serves for the user's role. */
   public Optional<HomeView> view(TenantUser user) {
     return queries.read(user, request -> HomeQuery.of(request).view());
   }
 
-  /** The home page with everything that needs the user's attention. */
-  public record WithAttention(HomeView view, Attention attention) {}
+  /**
+   * Returns the home page, read in one transaction.
+   *
+   * @param mailServer whether emails are sent, so that a missing address is a task
+   */
+  public Optional<HomeToday> today(TenantUser user, boolean mailServer) {
+    return queries.read(user, request -> HomeQuery.of(request).page(queries.cache(), mailServer));
+  }
 
-  /** Returns the whole home page, read in one transaction. */
-  public Optional<WithAttention> viewWithAttention(TenantUser user) {
+  /** A page of a user's tasks, with the counts of them all. */
+  public record OwnTasks(ListRows.Page<ListedTask> page, TaskCounts counts) {}
+
+  /** Returns a page of the list that the home page shows the start of. */
+  public Optional<OwnTasks> tasks(
+      TenantUser user, ListRows.WorkFilter.Due due, int page, boolean mailServer) {
     return queries.read(
         user,
         request -> {
-          HomeQuery home = HomeQuery.of(request);
-          return new WithAttention(
-              home.view(), Attention.of(request, queries.cache(), home.withRows()));
+          OwnTaskQuery tasks = HomeQuery.of(request).ownTasks(queries.cache(), mailServer);
+          return new OwnTasks(tasks.page(due, page), tasks.counts());
         });
+  }
+
+  /**
+   * Counts a user's tasks. They have none where their role has ended or the partnership is closed,
+   * and no refusal is logged there.
+   */
+  public TaskCounts counts(TenantUser user, boolean mailServer) {
+    return queries
+        .resolveCaller(user)
+        .filter(caller -> !caller.closed())
+        .flatMap(
+            caller ->
+                queries.read(
+                    user,
+                    request ->
+                        HomeQuery.of(request).ownTasks(queries.cache(), mailServer).counts()))
+        .orElse(TaskCounts.NONE);
+  }
+
+  /** Counts the signed-in account's tasks in each other partnership that has any, one at a time. */
+  public List<TaskCounts> elsewhere(TenantUser user, boolean mailServer) {
+    return user.account().stream()
+        .flatMap(account -> queries.signedIn(account).stream())
+        .filter(
+            other ->
+                !other.partnership().equals(user.partnership())
+                    && !SandboxId.isSandbox(other.partnership()))
+        .map(other -> counts(other, mailServer))
+        .filter(counts -> counts.total() > 0)
+        .toList();
+  }
+
+  public Optional<MonthAhead> monthAhead(TenantUser user) {
+    return queries.read(user, request -> HomeQuery.of(request).monthAhead());
   }
 
   /**

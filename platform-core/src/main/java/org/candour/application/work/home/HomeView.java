@@ -1,32 +1,27 @@
 package org.candour.application.work.home;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
-import org.candour.application.reporting.figures.Total;
 
 /**
- * Everything on a user's home page. Parts that do not apply to their role are empty.
+ * What the API's home endpoint serves. Parts that do not apply to their role are empty.
  *
- * @param newcomer whether their first role in the partnership began recently
+ * @param approvals a chair's tasks to endorse, decide, sign off or confirm
  * @param meetings the meetings ahead that concern them, soonest first
  * @param overdueActions the overdue actions of each agency, most first
  * @param contact whom an agency contact can ring
  */
 public record HomeView(
     Caller caller,
-    Instant now,
-    boolean newcomer,
     Tasks tasks,
-    Pending pending,
+    List<ListRows.OpenTask> approvals,
     LiveReviews reviews,
     List<ListRows.MeetingRow> meetings,
     Optional<NextMeeting> nextMeeting,
     List<AgencyCount> overdueActions,
     Optional<Timeliness> timeliness,
-    List<Total> totals,
     Optional<BusinessUnitContact> contact) {
 
   /**
@@ -36,18 +31,6 @@ public record HomeView(
    */
   public record Tasks(
       List<ListRows.WorkRow> dated, List<ListRows.OpenTask> undated, long total, boolean more) {}
-
-  /**
-   * What is waiting for the user's answer.
-   *
-   * @param policyVersion the policy version that they are asked to approve
-   * @param approvals their tasks to endorse, decide, sign off or confirm
-   */
-  public record Pending(
-      List<ListRows.RequestRow> accessRequests,
-      List<ListRows.ToConfirm> records,
-      Optional<Integer> policyVersion,
-      List<ListRows.OpenTask> approvals) {}
 
   /**
    * The user's next meeting.

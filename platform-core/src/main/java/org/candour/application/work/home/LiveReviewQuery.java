@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
@@ -16,17 +17,13 @@ import org.candour.application.common.store.ReviewProgressRow.Phase;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.work.worklist.SubjectLabels;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.VisibleProgress;
 import org.candour.application.work.worklist.WorkListQueries;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.Lateness;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
@@ -45,6 +42,37 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     return lists.request();
   }
 
+  /** Returns the overdue reviews, then the delayed ones, then others by due date, without tasks. */
+  LiveReviews worstFirst(Set<String> overdue) {
+    PartnershipId partnership = request().partnership();
+    ProgressRepository progress = request().tx().repository(ProgressRepository.class);
+    AccessScope live =
+        request().listings().narrow(to, limit -> progress.casesIn(partnership, LIVE, limit));
+    List<SummaryRepository.ReviewKey> all =
+        progress.worstFirst(partnership, live, overdue, ListRows.COUNT_CAP + 1);
+    List<SummaryRepository.ReviewKey> shown = all.stream().limit(ROWS).toList();
+    List<ReviewItem> ofCases =
+        progress.ofCases(
+            partnership, live, shown.stream().map(SummaryRepository.ReviewKey::caseId).toList());
+    List<ReviewItem> first =
+        shown.stream()
+            .flatMap(
+                key ->
+                    ofCases.stream()
+                        .filter(
+                            item ->
+                                item.inCase().id().equals(key.caseId())
+                                    && item.row().review().equals(key.review())))
+            .toList();
+    return new LiveReviews(
+        rows(visible(first).checkProgress(first), overdue), all.size(), 0, 0, List.of(), false);
+  }
+
+  private VisibleProgress visible(List<ReviewItem> items) {
+    return VisibleProgress.of(request(), to, items.stream().map(ReviewItem::inCase).toList());
+  }
+
+  /** Returns the reviews of each phase whose tasks are most urgent, and the time limits ahead. */
   LiveReviews find(Instant calendarEnd) {
     PartnershipId partnership = request().partnership();
     Instant now = request().now();
@@ -62,7 +90,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
               ? items.size()
               : progress.count(partnership, live, phase, ListRows.COUNT_CAP + 1L);
     }
-    List<LiveReviews.Review> rows = rows(urgent);
+    List<LiveReviews.Review> rows = rows(visible(urgent).check(urgent), Set.of());
     if (!to.everyCase() || total == 0) {
       return new LiveReviews(rows, total, 0, 0, List.of(), false);
     }
@@ -91,10 +119,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
                     clock.due()));
   }
 
-  private List<LiveReviews.Review> rows(List<ReviewItem> urgent) {
-    List<VisibleProgress.Review> visible =
-        VisibleProgress.of(request(), to, urgent.stream().map(ReviewItem::inCase).toList())
-            .check(urgent);
+  private List<LiveReviews.Review> rows(List<VisibleProgress.Review> visible, Set<String> overdue) {
     List<CaseMeetingRow> meetings =
         request()
             .tx()
@@ -105,11 +130,17 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
 
     return visible.stream()
         .filter(review -> review.row().phase() != Phase.COMPLETED)
-        .map(review -> row(review, meetings))
+        .map(
+            review ->
+                row(
+                    review,
+                    meetings,
+                    overdue.contains(review.inCase().id() + "/" + review.row().review())))
         .toList();
   }
 
-  private LiveReviews.Review row(VisibleProgress.Review review, List<CaseMeetingRow> meetings) {
+  private LiveReviews.Review row(
+      VisibleProgress.Review review, List<CaseMeetingRow> meetings, boolean overdue) {
     ReviewProgressRow row = review.row();
     return new LiveReviews.Review(
         review.inCase().reference(),
@@ -118,7 +149,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         row,
         row.clock().map(clock -> clock.at(request().now(), request().data().calendar())),
         meeting(review, meetings),
-        row.outcome().isEmpty() && isDecidedByBody(row.type()),
+        overdue,
         nextTask(review),
         review.tasks().stream()
             .filter(task -> task.kind() == Task.Kind.RETURN)
@@ -141,46 +172,11 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         .or(() -> meetings.stream().reduce((earlier, later) -> later));
   }
 
-  private boolean isDecidedByBody(String type) {
-    return request().caller().framework().pathway(type).stream()
-        .flatMap(pathway -> pathway.steps().stream())
-        .anyMatch(
-            step ->
-                step instanceof Step.Decision
-                    && step.owner() instanceof Owner.OfBody
-                    && !step.withoutMeeting());
-  }
-
-  private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {
+  private Optional<VisibleTask> nextTask(VisibleProgress.Review review) {
     TaskQuery query = new TaskQuery(request(), to);
     List<VisibleTask> tasks =
         review.tasks().stream().map(task -> new VisibleTask(task, query.isOwn(task))).toList();
 
-    return VisibleTask.next(tasks, request().now())
-        .map(
-            next ->
-                new LiveReviews.NextTask(
-                    next.task(),
-                    next.own(),
-                    (int) review.tasks().stream().filter(next.task()::isSameWorkAs).count(),
-                    lateBy(next.task(), review.row().type())));
-  }
-
-  private Optional<String> lateBy(Task task, String type) {
-    Optional<Limit> unit =
-        request()
-            .caller()
-            .framework()
-            .pathway(type)
-            .flatMap(pathway -> pathway.step(task.step()))
-            .stream()
-            .flatMap(step -> step.limits().stream())
-            .flatMap(limit -> Lateness.unit(limit.shape()).stream())
-            .findFirst();
-    return task.dueBefore()
-        .flatMap(
-            due ->
-                new Lateness(unit, due, request().data().calendar())
-                    .at(new AtInstant(request().now())));
+    return VisibleTask.next(tasks, request().now());
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.engine.progress.ClockSnapshot;
-import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 
 /**
  * The most urgent live reviews that a user may see. A count above its cap means only that the cap
@@ -34,7 +34,8 @@ public record LiveReviews(
    *
    * @param subject the name or initials of the case's subject; may be empty
    * @param meeting its next meeting or, if there is none, its last
-   * @param needsMeeting whether a body has yet to decide it
+   * @param overdue whether the home page's headline counts it as overdue
+   * @param nextTask what it is waiting for: the caller's own next task if they have one
    * @param returnsDue when the first outstanding return is due
    */
   public record Review(
@@ -44,17 +45,9 @@ public record LiveReviews(
       ReviewProgressRow progress,
       Optional<ClockSnapshot.Reading> clock,
       Optional<MeetingRow> meeting,
-      boolean needsMeeting,
-      Optional<NextTask> nextTask,
+      boolean overdue,
+      Optional<VisibleTask> nextTask,
       Optional<Instant> returnsDue) {}
-
-  /**
-   * What a review is waiting for: the caller's own next task if they have one.
-   *
-   * @param owners how many agencies or people have the same task
-   * @param lateBy how late it is, such as "2 working days"
-   */
-  public record NextTask(Task task, boolean own, int owners, Optional<String> lateBy) {}
 
   /** The end of a review's clock. */
   public record TimeLimit(String reference, String subject, String caption, LocalDate day) {}

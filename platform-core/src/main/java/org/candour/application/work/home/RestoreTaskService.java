@@ -19,7 +19,7 @@ public record RestoreTaskService(CommandRunner runner, QueryRunner queries) {
   /** An open task, without the cases that are closed to its reader. */
   public record RestoreTask(LostPeriod period, List<LostPeriod.Item> items) {}
 
-  static List<LostPeriod> open(RequestContext request) {
+  public static List<LostPeriod> open(RequestContext request) {
     return request.caller().canRepeatLostWork()
         ? periods(request).open(request.partnership())
         : List.of();

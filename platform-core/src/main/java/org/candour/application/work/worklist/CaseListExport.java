@@ -1,14 +1,15 @@
 package org.candour.application.work.worklist;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.document.xlsx.SpreadsheetColumn;
 import org.candour.document.xlsx.SpreadsheetWriter;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Delay;
 
 /**
  * Exports the case list as a spreadsheet.
@@ -32,7 +33,8 @@ record CaseListExport(QueryRunner queries, TenantUser user, String text, List<St
           SpreadsheetColumn.text("Status", 14),
           SpreadsheetColumn.day("Received"),
           SpreadsheetColumn.day("Next due date"),
-          SpreadsheetColumn.text("Overdue", 10));
+          SpreadsheetColumn.text("Overdue", 10),
+          SpreadsheetColumn.text("Delay", 40));
 
   @Override
   public void writeTo(SpreadsheetWriter workbook) throws IOException {
@@ -74,7 +76,7 @@ record CaseListExport(QueryRunner queries, TenantUser user, String text, List<St
 
   private void write(SpreadsheetWriter.Sheet sheet, List<ListRows.CaseRow> rows)
       throws IOException {
-    Instant now = queries.now();
+
     for (ListRows.CaseRow row : rows) {
       sheet.row(
           row.reference(),
@@ -82,8 +84,12 @@ record CaseListExport(QueryRunner queries, TenantUser user, String text, List<St
           row.reviewType(),
           row.statusLabel(),
           row.received().day(),
-          row.nextDue().<Object>map(LondonTime::lastDay).orElse(""),
-          row.nextDue().filter(due -> !now.isBefore(due)).isPresent() ? "Yes" : "");
+          row.listedDue().<Object>map(LondonTime::lastDay).orElse(""),
+          row.overdueFrom().isPresent() ? "Yes" : "",
+          row.reviews().stream()
+              .flatMap(review -> review.progress().delay().stream())
+              .map(Delay::periodText)
+              .collect(Collectors.joining("; ")));
     }
   }
 }

@@ -5,13 +5,21 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.progress.ProgressRepository;
+import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.document.xlsx.SpreadsheetColumn;
 import org.candour.document.xlsx.SpreadsheetWriter;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Delay;
 
 /**
  * Exports deadlines as a spreadsheet, earliest first. Reads in batches, like {@link
@@ -29,7 +37,8 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
           SpreadsheetColumn.text("Overdue", 10),
           SpreadsheetColumn.text("Assigned to", 36),
           SpreadsheetColumn.text("Unassigned", 36),
-          SpreadsheetColumn.text("Rule", 14));
+          SpreadsheetColumn.text("Rule", 14),
+          SpreadsheetColumn.text("Delay", 40));
 
   @Override
   public void writeTo(SpreadsheetWriter workbook) throws IOException {
@@ -42,6 +51,8 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
    */
   private void writeAll(SpreadsheetWriter.Sheet sheet) throws IOException {
     Deque<ListRows.WorkRow> personalRows = new ArrayDeque<>(personalRows());
+    Map<List<String>, String> delays =
+        queries.read(user, DeadlineExport::delays).orElseThrow(CaseListExport::accessLost);
     Optional<Instant> moment = Optional.empty();
     long writtenAtDueTime = 0;
     List<ListRows.WorkRow> rows = next(moment, writtenAtDueTime);
@@ -49,16 +60,16 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
       for (ListRows.WorkRow row : rows) {
         while (!personalRows.isEmpty()
             && personalRows.element().dueBefore().isBefore(row.dueBefore())) {
-          write(sheet, personalRows.remove());
+          write(sheet, personalRows.remove(), delays);
         }
         writtenAtDueTime = moment.equals(Optional.of(row.dueBefore())) ? writtenAtDueTime + 1 : 1;
         moment = Optional.of(row.dueBefore());
-        write(sheet, row);
+        write(sheet, row, delays);
       }
       rows = next(moment, writtenAtDueTime);
     }
     for (ListRows.WorkRow row : personalRows) {
-      write(sheet, row);
+      write(sheet, row, delays);
     }
   }
 
@@ -84,7 +95,30 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
         .orElseThrow(CaseListExport::accessLost);
   }
 
-  private static void write(SpreadsheetWriter.Sheet sheet, ListRows.WorkRow row)
+  /** Describes the open delays that the caller may see, by case reference and review. */
+  private static Map<List<String>, String> delays(RequestContext request) {
+    AccessScope scope = new WorkListQueries(request).to();
+    ProgressRepository progress = request.tx().repository(ProgressRepository.class);
+    List<String> live =
+        progress.worstFirst(request.partnership(), scope, Set.of(), Integer.MAX_VALUE).stream()
+            .map(key -> key.caseId())
+            .distinct()
+            .toList();
+    List<ReviewItem> delayed =
+        progress.ofCases(request.partnership(), scope, live).stream()
+            .filter(item -> item.row().delay().isPresent())
+            .toList();
+    return VisibleProgress.of(request, scope, delayed.stream().map(ReviewItem::inCase).toList())
+        .checkProgress(delayed)
+        .stream()
+        .collect(
+            Collectors.toMap(
+                review -> List.of(review.inCase().reference(), review.row().review()),
+                review -> review.row().delay().map(Delay::periodText).orElse("")));
+  }
+
+  private static void write(
+      SpreadsheetWriter.Sheet sheet, ListRows.WorkRow row, Map<List<String>, String> delays)
       throws IOException {
     sheet.row(
         row.stepName(),
@@ -95,6 +129,10 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
         row.overdue() ? "Yes" : "",
         row.responsiblePartyName(),
         row.unassignedReason().orElse(""),
-        row.rule());
+        row.rule(),
+        row.task()
+            .flatMap(ListRows.Task::review)
+            .map(review -> delays.get(List.of(row.reference(), review)))
+            .orElse(""));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.application.work.worklist;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +19,19 @@ import org.candour.engine.meetings.MinutesStatus;
 
 /** Lists the meetings whose record the user still has to confirm. */
 record PendingConfirmationQuery(RequestContext request) {
-  /** How long a confirmation request stays on the list. */
-  private static final Duration MAX_AGE = Duration.ofDays(28);
-
-  /**
-   * How long a record that already counts is offered for checking. Its case goes on offering it.
-   */
+  /** How long the API's work list offers a record that already counts. */
   private static final Duration MAX_OPTIONAL_AGE = Duration.ofDays(7);
 
   List<ListRows.ToConfirm> all() {
+    return find(request.now().minus(MAX_OPTIONAL_AGE));
+  }
+
+  /** Returns the records that hold up a decision, however old they are. */
+  List<ListRows.ToConfirm> required() {
+    return find(request.now()).stream().filter(ListRows.ToConfirm::waits).toList();
+  }
+
+  private List<ListRows.ToConfirm> find(Instant optionalSince) {
     List<UnconfirmedAttendanceRow> rows =
         request
             .tx()
@@ -35,8 +40,8 @@ record PendingConfirmationQuery(RequestContext request) {
                 request.partnership(),
                 request.person(),
                 request.caller().inBusinessUnit(),
-                request.now().minus(MAX_AGE),
-                request.now().minus(MAX_OPTIONAL_AGE));
+                Instant.EPOCH,
+                optionalSince);
     CaseListings listings = request.listings();
     Map<String, CaseListings.Listed> cases =
         listings.of(rows.stream().map(UnconfirmedAttendanceRow::caseId).toList());

@@ -1,5 +1,6 @@
 package org.candour.application.work.worklist;
 
+import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
@@ -42,9 +43,28 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
     return rows(items(kinds));
   }
 
+  /**
+   * Returns those of the caller's tasks of these kinds that were given to them by name, in case
+   * order.
+   */
+  public List<OpenTaskItem> personal(Task.Kind... kinds) {
+    return items(kinds).stream()
+        .filter(
+            item -> item.task().owner().is(request.person()) && request.hasAccess(item.caseId()))
+        .sorted(
+            Comparator.comparing(OpenTaskItem::caseId)
+                .thenComparingInt(item -> item.task().rank().position()))
+        .toList();
+  }
+
   /** Returns the ids of the cases in which the caller has such a task, oldest first. */
   public List<String> casesWith(Task.Kind... kinds) {
     return items(kinds).stream().map(OpenTaskItem::caseId).distinct().sorted().toList();
+  }
+
+  /** Returns the oldest overdue tasks of other owners that no task of the caller's covers. */
+  public List<ListRows.OpenTask> overdueOfOthers(int maximum) {
+    return rows(repository().overdueOfOthers(request.partnership(), scope, request.now(), maximum));
   }
 
   /** Returns everyone's tasks for one step of a review type. */

@@ -105,7 +105,7 @@ record WorkListPageBuilder(
             waits ? "Review the update: " + name : name,
             "Action from a review",
             end,
-            !waits && !request.now().isBefore(end),
+            item.row().state().isOutstanding() && !request.now().isBefore(end),
             task(Task.Kind.ACTION, item.row().action(), about, request))
         .withStatus(waits ? Optional.of(item.row().state().displayText()) : Optional.empty());
   }
@@ -151,10 +151,21 @@ record WorkListPageBuilder(
   }
 
   ListRows.Tasks work(int number) {
-    return new ListRows.Tasks(
-        count(Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
-        count(Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size(),
-        page(number, DueItem.PAGE));
+    return new ListRows.Tasks(total(Due.OVERDUE), total(Due.WEEK), page(number, DueItem.PAGE));
+  }
+
+  long total(Due due) {
+    return count(due, ListRows.COUNT_CAP) + own(due).size();
+  }
+
+  WorkListPageBuilder filtered(Due due) {
+    return new WorkListPageBuilder(
+        lists, new ListRows.WorkFilter(which.mine(), due), dated, actions, own);
+  }
+
+  /** Returns the caller's personal items without reading their cases. */
+  Stream<WorkRow> unworded() {
+    return own.stream().map(LazyRow::row);
   }
 
   /** Returns all the caller's personal items in display form. */

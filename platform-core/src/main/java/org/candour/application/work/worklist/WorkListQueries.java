@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.ListRows;
@@ -21,7 +22,6 @@ import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.policy.PolicyApprovers;
-import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
@@ -45,7 +45,7 @@ public record WorkListQueries(RequestContext request) {
   private static final Duration BACK = Duration.ofDays(31);
 
   /** How far ahead a deadline counts as due soon. */
-  static final Duration SOON = Duration.ofDays(7);
+  public static final Duration SOON = Duration.ofDays(7);
 
   private static final Duration AHEAD = Duration.ofDays(366);
 
@@ -123,22 +123,9 @@ public record WorkListQueries(RequestContext request) {
         new PolicyApprovers(request).toApprove());
   }
 
-  /**
-   * Returns the first of the caller's own dated tasks and actions, with a capped total.
-   *
-   * @param scope the result of {@link #owingScope}
-   */
-  public ListRows.Page<ListRows.WorkRow> firstTasks(
-      AccessScope scope, AssignedActionQuery actions, int maximum) {
-    DatedWork.Own own = DatedWork.Own.of(request, scope);
-    return WorkListPageBuilder.of(
-            request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL), own, actions)
-        .withPersonalItems(own.first(maximum));
-  }
-
-  /** Returns the meeting records that the caller has yet to confirm. */
+  /** Returns the meeting records that count only once the caller confirms them. */
   public List<ListRows.ToConfirm> recordsToConfirm() {
-    return new PendingConfirmationQuery(request).all();
+    return new PendingConfirmationQuery(request).required();
   }
 
   /** Returns the name of a review type, or its id if the framework in force lacks it. */
@@ -218,7 +205,8 @@ public record WorkListQueries(RequestContext request) {
                 new ListRows.RequestRow(
                     row.caseReference(),
                     PersonNames.nameOf(names, row.person()),
-                    new AtInstant(row.askedAt())))
+                    new AtInstant(row.askedAt()),
+                    SubjectLabels.of(request, row.about())))
         .toList();
   }
 
@@ -292,7 +280,7 @@ public record WorkListQueries(RequestContext request) {
     List<CaseRow> rows =
         request.tx().cases().older(partnership(), to(), byReference(text), id, maximum);
     return new CaseBatch(
-        rows(to(), rows, Map.of(), Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
+        rows(to(), rows, Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
   }
 
   ListRows.Page<ListRows.CaseRow> cases(String text, int page) {
@@ -375,13 +363,31 @@ public record WorkListQueries(RequestContext request) {
             : request
                 .tx()
                 .dueDates()
-                .earliest(partnership(), scope, cases.stream().map(CaseRow::id).toList());
+                .earliest(
+                    partnership(),
+                    scope,
+                    DueFilter.all(),
+                    cases.stream().map(CaseRow::id).toList());
+    Function<CaseRow, Optional<Instant>> nextDue =
+        row -> seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id()));
+    List<String> passed =
+        cases.stream()
+            .filter(
+                row -> nextDue.apply(row).filter(due -> !request.now().isBefore(due)).isPresent())
+            .map(CaseRow::id)
+            .toList();
+    Map<String, Instant> overdue =
+        request
+            .tx()
+            .dueDates()
+            .earliest(partnership(), scope, DueFilter.overdueAt(request.now()), passed);
     return cases.stream()
         .map(
             row ->
                 row(
                     row,
-                    seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id())),
+                    nextDue.apply(row),
+                    Optional.ofNullable(overdue.get(row.id())),
                     reviews.getOrDefault(row.id(), List.of()),
                     Optional.ofNullable(found.get(row.id()))))
         .toList();
@@ -390,6 +396,7 @@ public record WorkListQueries(RequestContext request) {
   private ListRows.CaseRow row(
       CaseRow row,
       Optional<Instant> nextDue,
+      Optional<Instant> overdueFrom,
       List<ReviewProgressRow> reviews,
       Optional<ListRows.Found> found) {
     return new ListRows.CaseRow(
@@ -399,6 +406,7 @@ public record WorkListQueries(RequestContext request) {
         row.status(),
         new AtInstant(row.openedAt()),
         nextDue,
+        overdueFrom,
         WorkRowMapper.initials(request, row.about()),
         SubjectLabels.of(request, row.about()),
         reviews.stream()

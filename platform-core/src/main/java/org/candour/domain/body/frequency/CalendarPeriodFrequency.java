@@ -82,4 +82,9 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
   public LocalDate firstWholePeriod(LocalDate day) {
     return cycle.onOrAfter(day).first();
   }
+
+  @Override
+  public List<LocalDate> countedDays(Occurrences occurrences, LocalDate day) {
+    return occurrences.covered(day);
+  }
 }

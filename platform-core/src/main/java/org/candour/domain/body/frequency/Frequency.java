@@ -32,4 +32,9 @@ public sealed interface Frequency
   default LocalDate firstWholePeriod(LocalDate day) {
     return day;
   }
+
+  /** Returns the days on which the completed occurrences count. */
+  default List<LocalDate> countedDays(Occurrences occurrences, LocalDate day) {
+    return occurrences.done(day);
+  }
 }

@@ -127,7 +127,7 @@ class ManagerReturnApprovalTest {
 
     List<String> workOf(String person) {
       return casework.returns().pendingApprovals(user(person)).stream()
-          .map(PendingReturnApproval::message)
+          .map(pending -> pending.at().reference() + ": " + pending.status())
           .toList();
     }
   }

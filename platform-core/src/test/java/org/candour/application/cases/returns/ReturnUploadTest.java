@@ -214,7 +214,8 @@ class ReturnUploadTest {
     assertThat(asked.save(second)).asString().contains("already been received");
     assertThat(asked.files("nurse")).containsExactly("Form.docx");
     assertThat(asked.pack("manager"))
-        .contains("Not answered", "Return form for " + asked.at().reference());
+        .contains("Not answered", "Form.docx", "Its answers are printed")
+        .doesNotContain("Return form for");
   }
 
   @Test

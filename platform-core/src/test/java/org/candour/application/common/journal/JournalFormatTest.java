@@ -89,6 +89,8 @@ import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.EntryBasis;
@@ -352,6 +354,11 @@ class JournalFormatTest {
         new RecordAnswered(7, RecordAnswered.Answer.NOT_THERE, ANSWERS),
         new SittingCalledOff("review-1", "decide", "panel", "m1", "i1"),
         new CasePassedOn(LocalDate.of(2026, 3, 2), ANSWERS),
+        new DelayEvent.DelayStarted(
+            "r1", DelayKind.INQUEST, LocalDate.of(2026, 3, 2), LocalDate.of(2026, 3, 2), ANSWERS),
+        new DelayEvent.DelayReviewed(
+            "r1", DelayKind.INQUEST, LocalDate.of(2026, 3, 2), LocalDate.of(2026, 3, 2), ANSWERS),
+        new DelayEvent.DelayEnded("r1", LocalDate.of(2026, 3, 2)),
         new CaseSetAside(Optional.of("NS-2026-0001"), ANSWERS),
         new GoesByVersion(3, Set.of("review-1")),
         new FileEvent.FileAttached(

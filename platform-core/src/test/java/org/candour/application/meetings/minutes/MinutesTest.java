@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,12 +25,14 @@ import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PdfChecker;
 import org.candour.document.pdf.PdfPrinter;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -86,7 +89,7 @@ class MinutesTest {
     }
 
     List<String> recordsToCheck(String person) {
-      return at.casework().home().view(at.user(person)).orElseThrow().pending().records().stream()
+      return at.casework().lists().work(at.user(person), true, 1).toConfirm().stream()
           .map(record -> record.reference())
           .toList();
     }
@@ -294,6 +297,32 @@ class MinutesTest {
     assertEquals(
         "Tea was served.",
         later.seenBy("nurse", Optional.of(1)).orElseThrow().part(OTHER).orElseThrow().text());
+  }
+
+  @Test
+  void can_go_to_another_member_only_while_the_chair_is_away(TestStore db) {
+    Fixture held = Fixture.on(db);
+    MinutesCommand toMember =
+        new MinutesCommand.SendMinutes(Optional.of(new PersonId("inspector")));
+    assertThat(refused(held.by("manager", toMember)))
+        .containsExactly("That person cannot confirm the minutes of this meeting.");
+    LocalDate until = LocalDate.of(2026, 2, 1);
+    db.run(
+        tx ->
+            tx.appointments()
+                .upsertPerson(
+                    db.here(),
+                    new PersonRow(
+                        new PersonId("director"),
+                        "director",
+                        Optional.of("director@example.org"),
+                        Optional.empty(),
+                        Optional.of(
+                            new CoverPeriod(
+                                new PersonId("inspector"), until.minusMonths(1), until)))));
+    assertThat(held.seenBy("manager").chairs().get(0).awayUntil()).contains(until);
+    done(held.by("manager", toMember));
+    assertEquals(State.CONFIRMED, done(held.answers("inspector", true, "")).state());
   }
 
   @Test

@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.FamilyCommand;
@@ -650,5 +652,22 @@ class MailTest {
                     .map(event -> mail.person() + " " + event.kind() + " " + event.number()))
         .sorted()
         .toList();
+  }
+
+  @Test
+  void a_case_has_an_email_of_its_own_only_if_it_is_listed_after_the_invitation(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director");
+    String first = DecidedCase.referred(panel);
+    String second = DecidedCase.referred(panel);
+    sent(panel, minutes(3));
+    String meeting = booked(panel);
+    panel.execute(
+        meeting, CommandOptions.now(), new AgendaCommand.ListItem(first, "review-1", "what-next"));
+    assertThat(sent(panel, minutes(3)))
+        .singleElement()
+        .satisfies(mail -> assertThat(mail.opening()).contains(MeetingMailText.CASES));
+    panel.execute(
+        meeting, CommandOptions.now(), new AgendaCommand.ListItem(second, "review-1", "what-next"));
+    assertThat(lines(sent(panel, minutes(3)))).singleElement().asString().contains("On the agenda");
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.messaging.mail;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -357,5 +358,33 @@ class NoticeQueriesTest {
     done(told.does("director", NOW, first));
     assertEquals(List.of("director"), told.to());
     assertEquals(Optional.empty(), told.seen().alreadyNotified());
+  }
+
+  @Test
+  void to_the_business_unit_itself_is_not_offered_but_a_client_can_still_send_it(TestStore db) {
+    Fixture notice = Fixture.of(db, List.of("manager"), new Owner.HolderOf("manager", "Manager"));
+    assertThat(notice.seen().canBeSent()).isFalse();
+    done(notice.sends(NOW));
+  }
+
+  @Test
+  void is_sent_with_others_only_if_all_are_accepted(TestStore db) {
+    Fixture notice = Fixture.of(db, List.of("director"), PANEL);
+    List<String> request = List.of("request");
+    assertThat(
+            notice.does(
+                "manager", NOW, new ProgressCommand.SendNotices("review-1", List.of(), List.of())))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(
+            notice.does(
+                "manager",
+                NOW,
+                new ProgressCommand.SendNotices("review-1", request, List.of("unknown"))))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(notice.deliver(minutes(1))).isEmpty();
+    done(
+        notice.does(
+            "manager", NOW, new ProgressCommand.SendNotices("review-1", request, List.of())));
+    assertThat(notice.deliver(minutes(2))).hasSize(1);
   }
 }

@@ -53,6 +53,18 @@ class NameRedactorTest {
         List.of(
             new Passage.Words("Reed"),
             new Passage.Heading("Reed"),
+            new Passage.Verdict("Reed", "Reed"),
+            new Passage.ClosingNote(new Passage.RunIn("Reed", " Reed")),
+            new Passage.Numbered(List.of(new Passage.RunIn("Reed", " Reed"))),
+            new Passage.StatusTable(
+                "Reed",
+                List.of("Reed", "Reed", "Reed", "Reed"),
+                List.of(
+                    new Passage.StatusTable.Group(
+                        "Reed",
+                        List.of(
+                            new Passage.StatusTable.Row(
+                                "Reed", "Reed", "Reed", "Reed", "Reed", "Reed", true))))),
             new Passage.Subheading("Reed"),
             new Passage.Items(
                 List.of(

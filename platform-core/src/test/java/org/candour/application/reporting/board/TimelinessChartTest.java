@@ -74,7 +74,7 @@ class TimelinessChartTest {
     ReviewSummary open = decided(review("B", Unit.DAY, Optional.empty()), DUE);
     assertThat(chart(DUE, review("A", Unit.DAY, MET), open).note())
         .contains(
-            "Not counted: 1 decision whose first stage had neither ended nor run past its time limit.",
+            "Not counted: 1 decision whose time limit was still running.",
             "Also counted: 1 referral with no decision in the period.");
 
     LocalDate nextYear = LocalDate.of(2027, 4, 2);
@@ -142,7 +142,8 @@ class TimelinessChartTest {
             List.of(),
             2,
             Optional.empty(),
-            ReviewSummary.Route.ORDINARY);
+            ReviewSummary.Route.ORDINARY,
+            List.of());
 
     assertThat(chart(DUE, one, three).note())
         .contains("2 reviews counted here are about 4 people.");

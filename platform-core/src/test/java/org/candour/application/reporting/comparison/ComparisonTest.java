@@ -18,6 +18,7 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.chart.Chart;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.DueDates;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.Northshire;
 import org.candour.engine.progress.FirstLimit;
@@ -54,7 +55,7 @@ class ComparisonTest {
             false,
             Optional.empty(),
             "police",
-            Optional.of(decided),
+            Optional.of(decided).map(DueDates::of),
             ActionSummary.Status.IN_PROGRESS,
             Optional.empty(),
             Optional.empty(),
@@ -136,7 +137,7 @@ class ComparisonTest {
                 figures(reviews(10, 2026, "none", 10), STANDARD, ReviewSummaries.Access.OPEN)))
         .map(Chart::headline)
         .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
-        .anyMatch(headline -> headline.endsWith("missed its own limit in 7 of 16 referrals"))
+        .anyMatch(headline -> headline.endsWith("missed its own limit in 7 of 16 Rapid referrals"))
         .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 overdue in all"));
   }
 
@@ -176,6 +177,22 @@ class ComparisonTest {
   }
 
   @Test
+  void count_a_learning_review_whatever_it_was_referred_as_unless_the_reader_is_blind() {
+    PartnershipFigures all =
+        figures(
+            Stream.concat(ROWS.stream(), reviews(2, 2026, "learning-review", 10).stream()).toList(),
+            STANDARD,
+            ReviewSummaries.Access.OPEN);
+
+    assertThat(all.inCategory("learning review").count(Measure.REVIEWS_PUBLISHED)).isEqualTo(2);
+    assertThat(
+            new PartnershipFigures(CALLER, all.figures(), all.summaries(), true)
+                .inCategory("learning review")
+                .count(Measure.REFERRALS))
+        .isZero();
+  }
+
+  @Test
   void cover_only_the_periods_offered() {
     assertThat(years("2025-04", "2").map(Years::label)).contains("April 2024 to March 2026");
     assertThat(
@@ -189,10 +206,11 @@ class ComparisonTest {
   }
 
   @Test
-  void give_times_that_a_review_actually_took() {
+  void give_the_mean_of_the_two_middle_times_as_the_median() {
     Elapsed elapsed = new Elapsed(List.of(60L, 10L, 50L, 20L, 40L, 30L));
 
-    assertThat(elapsed.median()).contains(30L);
+    assertThat(elapsed.median()).contains(35.0);
+    assertThat(new Elapsed(List.of(7L, 8L)).text()).isEqualTo("7.5");
     assertThat(elapsed.fourInFive()).contains(50L);
   }
 
@@ -230,7 +248,8 @@ class ComparisonTest {
                 List.of(),
                 0,
                 Optional.of(conduct),
-                row.route()));
+                row.route(),
+                List.of()));
 
     assertThat(
             Stream.of("2025", "2026")

@@ -84,7 +84,8 @@ class FiguresTest {
           List.of(),
           0,
           Optional.empty(),
-          route);
+          route,
+          List.of());
     }
 
     /** Returns the measures that count it, for a reader who has a conflict of interest in it. */
@@ -123,7 +124,7 @@ class FiguresTest {
   @Test
   void the_end_concludes_a_review_whose_policy_has_no_report() {
     review.ended = Optional.of(SEPTEMBER);
-    review.route = new ReviewSummary.Route(false, false, false, Optional.empty());
+    review.route = new ReviewSummary.Route(false, false, false, Optional.empty(), Optional.empty());
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, REVIEWS_CONCLUDED);
   }
 

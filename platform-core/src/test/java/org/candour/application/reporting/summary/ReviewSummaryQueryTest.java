@@ -137,7 +137,8 @@ class ReviewSummaryQueryTest {
     db.run(tx -> HistoryRows.settle(tx, db.here(), id));
     assertThat(tally.get()).isEqualTo(new SummaryRepository.Timeliness(1, 0));
 
-    CaseSummary withoutReviews = new CaseSummary(List.of(), Map.of(), false, Optional.empty());
+    CaseSummary withoutReviews =
+        new CaseSummary(List.of(), Map.of(), false, Optional.empty(), List.of());
     db.run(
         tx ->
             tx.repository(SummaryRepository.class)

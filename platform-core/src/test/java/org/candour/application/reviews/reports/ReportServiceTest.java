@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +19,13 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -31,7 +36,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.ReportStatus.State;
-import org.candour.engine.reports.ReportTask;
 import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -606,5 +610,42 @@ class ReportServiceTest {
                 "",
                 List.of("First", "Last", "Visits"),
                 List.of(List.of(gone, gone, "3"), List.of("**" + gone, "", "4"))));
+  }
+
+  @Test
+  void is_emailed_to_its_signer_each_time_and_never_to_their_cover(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    LocalDate until = LocalDate.of(2026, 2, 1);
+    db.run(
+        tx ->
+            tx.appointments()
+                .upsertPerson(
+                    db.here(),
+                    new PersonRow(
+                        new PersonId("director"),
+                        "director",
+                        Optional.of("director@example.org"),
+                        Optional.empty(),
+                        Optional.of(
+                            new CoverPeriod(new PersonId("nurse"), until.minusMonths(1), until)))));
+    db.run(
+        tx ->
+            tx.appointments()
+                .upsertPerson(
+                    db.here(),
+                    new PersonRow(
+                        new PersonId("nurse"), "nurse", Optional.of("nurse@example.org"))));
+    done(at.execute("director", new ReportCommand.ReturnReport(REVIEW, at.submit(), "Say more.")));
+    at.submit();
+    String caseId =
+        at.casework().cases().view(at.user("manager"), at.decided().reference()).orElseThrow().id();
+    List<OutboxRow> rows =
+        db.get(
+            tx ->
+                tx.repository(OutboxRepository.class)
+                    .about(db.here(), "yours", caseId, "report#" + REVIEW));
+    assertThat(rows)
+        .extracting(row -> row.person().value())
+        .containsExactly("director", "director");
   }
 }

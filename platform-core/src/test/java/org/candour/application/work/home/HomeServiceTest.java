@@ -137,9 +137,9 @@ class HomeServiceTest {
     PanelFixture at = PanelFixture.appointed(db);
     asked(at);
     HomeService home = at.casework().home();
-    home.viewWithAttention(at.user("manager"));
+    home.today(at.user("manager"), false);
 
-    List<String> sent = StatementRecorder.during(() -> home.viewWithAttention(at.user("manager")));
+    List<String> sent = StatementRecorder.during(() -> home.today(at.user("manager"), false));
 
     // Each transaction begins by checking the version of the reference data.
     assertThat(sent).filteredOn(sql -> sql.contains("max(version) from framework")).hasSize(1);
@@ -157,6 +157,31 @@ class HomeServiceTest {
 
     assertThat(reviews.total()).isEqualTo(12);
     assertThat(reviews.rows()).hasSize(10);
+
+    HomeService later = new PanelFixture(db, at.now().plus(Duration.ofDays(40))).casework().home();
+    HomeToday page = later.today(at.user("manager"), false).orElseThrow();
+    TaskCounts counts = later.counts(at.user("manager"), false);
+    assertThat(page.reviews().total()).isEqualTo(12);
+    assertThat(page.reviews().rows()).hasSize(10).allMatch(LiveReviews.Review::overdue);
+    assertThat(page.tasks().total()).isEqualTo(counts.total());
+    assertThat(page.tasks().rows())
+        .filteredOn(task -> task.timing().overdue())
+        .hasSizeGreaterThan(7)
+        .hasSize((int) counts.overdue());
+    assertThat(
+            Stream.of(1, 2, 3, 4)
+                .flatMap(
+                    number ->
+                        later
+                            .tasks(at.user("manager"), ListRows.WorkFilter.Due.ALL, number, false)
+                            .orElseThrow()
+                            .page()
+                            .rows()
+                            .stream()))
+        .doesNotHaveDuplicates()
+        .hasSize((int) counts.total())
+        .containsAll(page.tasks().rows());
+    assertThat(later.counts(at.user("stranger"), false)).isEqualTo(TaskCounts.NONE);
   }
 
   @Test
@@ -248,6 +273,8 @@ class HomeServiceTest {
     HomeView home = asked.casework().home().view(ben).orElseThrow();
 
     assertThat(home.reviews()).isEqualTo(LiveReviews.NONE);
+    assertThat(asked.casework().home().today(ben, false).orElseThrow().reviews())
+        .isEqualTo(LiveReviews.NONE);
     assertThat(home.tasks().undated()).isEmpty();
   }
 
@@ -271,7 +298,8 @@ class HomeServiceTest {
             Optional.empty(),
             "",
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
     db.run(
         tx -> {
           CaseRow withOldTag =

@@ -2,6 +2,8 @@ package org.candour.application.work.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +36,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HomeStatementsTest {
   private static List<String> repeated(PanelFixture at, String person) {
     HomeService home = at.casework().home();
-    home.viewWithAttention(at.user(person));
-    return StatementRecorder.during(() -> home.viewWithAttention(at.user(person)));
+    home.today(at.user(person), false);
+    return StatementRecorder.during(() -> home.today(at.user(person), false));
   }
 
   private static String toConfirm(PanelFixture at) {
+    return recorded(at, at.now().minus(Duration.ofDays(90)), true);
+  }
+
+  private static String recorded(PanelFixture at, Instant when, boolean waits) {
     String reference = DecidedCase.referred(at);
     at.db()
         .run(
@@ -49,8 +55,7 @@ class HomeStatementsTest {
                       at.db().here(),
                       id,
                       List.of(
-                          new UnconfirmedAttendanceRow(
-                              id, new PersonId("nurse"), 1, at.now(), false)));
+                          new UnconfirmedAttendanceRow(id, new PersonId("nurse"), 1, when, waits)));
             });
     return reference;
   }
@@ -97,8 +102,30 @@ class HomeStatementsTest {
                 CommandOptions.now()));
 
     assertThat(repeated(at, "nurse")).hasSameSizeAs(forTwo);
-    assertThat(at.casework().home().view(at.user("nurse")).orElseThrow().pending().records())
-        .extracting(ListRows.ToConfirm::reference)
+    recorded(at, at.now(), false);
+    assertThat(
+            at
+                .casework()
+                .home()
+                .today(at.user("nurse"), false)
+                .orElseThrow()
+                .tasks()
+                .rows()
+                .stream())
+        .extracting(ListedTask::name)
+        .containsOnlyOnce("Confirm 2 records of meetings");
+    assertThat(
+            at
+                .casework()
+                .home()
+                .tasks(at.user("nurse"), ListRows.WorkFilter.Due.ALL, 1, false)
+                .orElseThrow()
+                .page()
+                .rows()
+                .stream())
+        .as("those that hold up a decision, however old")
+        .filteredOn(task -> task.kind() == ListedTask.Kind.MEETING_RECORD)
+        .extracting(ListedTask::reference)
         .containsExactlyInAnyOrderElementsOf(open);
   }
 

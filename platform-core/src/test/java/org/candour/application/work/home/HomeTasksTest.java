@@ -2,6 +2,7 @@ package org.candour.application.work.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +14,13 @@ import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.reviews.reports.ReportFixture;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -79,5 +83,37 @@ class HomeTasksTest {
 
     assertThat(tasks(at.casework(), at.user("manager")))
         .contains("Send the report to another signer");
+  }
+
+  @Test
+  void for_the_business_unit_to_chase_another_owners_overdue_work(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+    HomeService later =
+        new HomeService(
+            new QueryRunner(
+                db.store(),
+                at.casework().home().queries().cache(),
+                () -> TestStore.NOW.plus(Duration.ofDays(400))));
+
+    assertThat(later.today(at.user("manager"), false).orElseThrow().tasks().rows().stream())
+        .extracting(ListedTask::name)
+        .containsOnlyOnce("Chase the Independent Scrutineer: scrutineer's answer");
+  }
+
+  @Test
+  void in_the_count_that_another_partnership_shows(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    DecidedCase.referred(at);
+    HomeService home = at.casework().home();
+    // Tests share a database, so the account must be in no other test's partnership.
+    PersonId account = new PersonId("manager-of-" + db.here().value());
+    at.appoint(account.value(), "council", "post", Optional.of("manager"));
+
+    assertThat(
+            home.elsewhere(
+                new TenantUser(new PartnershipId("another"), account, Optional.of(account)), false))
+        .containsExactly(home.counts(at.user(account.value()), false));
+    assertThat(home.elsewhere(home.queries().signedIn(db.here(), account), false)).isEmpty();
   }
 }

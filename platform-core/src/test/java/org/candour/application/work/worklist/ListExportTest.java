@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +16,16 @@ import java.util.stream.IntStream;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.document.xlsx.WorkbookReadBack;
+import org.candour.domain.journal.DelayKind;
+import org.candour.domain.time.LondonTime;
 import org.candour.persistence.BulkCaseInserter;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -93,11 +98,14 @@ class ListExportTest {
         List.of(ALL, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.WEEK))) {
       Map<String, Long> rules =
           rows(at.casework().lists().dueFile(ann, wanted)).stream()
-              .map(row -> row.get(row.size() - 1))
+              .flatMap(row -> row.stream().skip(2)) // the reference also starts with R-
               .filter(rule -> rule.startsWith("R-"))
               .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
       assertEquals(2_500, rules.size(), wanted::toString);
-      assertTrue(rules.values().stream().allMatch(count -> count == 1));
+      assertEquals(
+          List.of(),
+          rules.entrySet().stream().filter(rule -> rule.getValue() > 1).limit(5).toList(),
+          wanted::toString);
     }
   }
 
@@ -113,5 +121,25 @@ class ListExportTest {
     TenantUser manager = at.user("manager");
     assertEquals(1, rows(at.casework().lists().casesFile(manager, "", List.of())).size());
     assertTrue(rows(at.casework().lists().dueFile(manager, ALL)).toString().contains(reference));
+  }
+
+  @Test
+  void gives_a_reviews_delay_beside_its_deadlines(TestStore db) throws IOException {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
+    LocalDate today = LondonTime.dayOf(TestStore.NOW);
+    RequestedReturnsFixture.done(
+        asked.does(
+            "ann",
+            new DelayCommand.StartDelay(
+                "review-1",
+                DelayKind.INQUEST,
+                today,
+                today.plusDays(9),
+                "The coroner has yet to sit."),
+            CommandOptions.now()));
+    String sheet =
+        rows(asked.casework().lists().dueFile(RequestedReturnsFixture.user(db, "ann"), ALL))
+            .toString();
+    assertTrue(sheet.contains("for an inquest since"), sheet);
   }
 }

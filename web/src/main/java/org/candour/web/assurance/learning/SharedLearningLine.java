@@ -2,7 +2,6 @@ package org.candour.web.assurance.learning;
 
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Link;
 
 /** View model of a bulletin or learning event in a list. */
 public record SharedLearningLine(
@@ -52,18 +51,5 @@ public record SharedLearningLine(
         + " of "
         + item.agencies().size()
         + (item.isAt(SharedLearning.Stage.PLANNED) ? " replied" : " briefed");
-  }
-
-  /** Returns the task for an agency that has yet to answer. */
-  public static Link task(SharedLearning item) {
-    return Link.to(
-        (item.isAt(SharedLearning.Stage.PLANNED)
-                ? "Name who will attend the learning event: "
-                : "Confirm that you have briefed your staff: ")
-            + item.title()
-            + " (by "
-            + LondonTime.format(item.replyBy())
-            + ")",
-        LearningUrls.shared(item.caller(), item.id()));
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.late.LateListService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -20,6 +21,7 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
+import org.candour.web.reporting.board.LateTable;
 import org.candour.web.reporting.comparison.AbstractComparisonController;
 import org.candour.web.reporting.comparison.ComparisonPage;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public class ComparisonController extends AbstractComparisonController {
 
   @Inject ScrutinyAuditService scrutinyAuditService;
 
+  @Inject LateListService lateListService;
   @Inject PageClock clock;
 
   @GET
@@ -53,6 +56,24 @@ public class ComparisonController extends AbstractComparisonController {
   }
 
   @GET
+  @Path("late")
+  public Response late() {
+    return PageResponses.show(
+        "scrutiny/late.vm",
+        WorkspaceUrls.page(ScrutineerMenu.HOME, "Late, delayed, postponed or dropped"),
+        new ScrutinyLatePage(
+            workspaces().stream()
+                .map(ScrutinyWorkspace::caller)
+                .flatMap(
+                    caller ->
+                        lateListService
+                            .list(caller.user())
+                            .map(list -> LateTable.of(caller, list))
+                            .stream())
+                .toList()));
+  }
+
+  @GET
   @Path("home")
   public Response home() {
     List<ScrutinyWorkspace> workspaces = workspaces();
@@ -60,7 +81,14 @@ public class ComparisonController extends AbstractComparisonController {
         comparisonService
             .compare(account(), Comparison.Choice.of(""))
             .orElseThrow(NotFoundException::new);
-    ScrutinyHomePage page = ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison), today());
+    ScrutinyHomePage page =
+        ScrutinyHomePage.of(
+            workspaces,
+            workspaces.stream()
+                .flatMap(each -> lateListService.counts(each.caller().user()).stream())
+                .toList(),
+            ComparisonPage.of(comparison),
+            today());
     return PageResponses.show(
         "scrutiny/home.vm", WorkspaceUrls.page(ScrutineerMenu.HOME, page.heading()), page);
   }

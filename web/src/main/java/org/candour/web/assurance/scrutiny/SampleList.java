@@ -9,13 +9,11 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /**
- * View model of the samples drawn so far, with the form for drawing one.
+ * View model of the samples drawn so far.
  *
- * @param canChoose whether the user may draw one
  * @param withheld a note that some figures are hidden from the user; empty if none are
  */
-public record SampleList(
-    boolean canChoose, String action, SampleForm sampleForm, String withheld, List<Row> rows) {
+public record SampleList(String withheld, List<Row> rows) {
   static final String NOT_SHOWN = "Not available to you";
 
   public record Row(
@@ -23,11 +21,7 @@ public record SampleList(
 
   static SampleList of(List<SampleView.Row> rows, Caller caller) {
     return new SampleList(
-        caller.scrutineer(),
-        ScrutinyUrls.samples(caller),
-        new SampleForm(caller.framework()),
-        withheld("these samples", rows),
-        rows.stream().map(r -> row(r, caller)).toList());
+        withheld("these samples", rows), rows.stream().map(r -> row(r, caller)).toList());
   }
 
   private static Row row(SampleView.Row row, Caller caller) {

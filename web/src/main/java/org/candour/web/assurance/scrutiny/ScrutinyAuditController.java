@@ -58,7 +58,7 @@ public class ScrutinyAuditController extends AbstractController {
 
   @GET
   public Response list() {
-    return FormFlow.of(form -> listPage()).show(SampleForm.defaults(today()));
+    return FormFlow.of(form -> listPage()).show();
   }
 
   @POST

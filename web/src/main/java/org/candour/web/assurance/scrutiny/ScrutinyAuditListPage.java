@@ -18,7 +18,6 @@ public record ScrutinyAuditListPage(List<Link> tabs, List<Group> groups, List<Sa
   public record Group(
       String name,
       String action,
-      boolean hasSamples,
       List<Task> tasks,
       List<Row> audits,
       List<Recommendation> recommendations) {}
@@ -64,7 +63,11 @@ public record ScrutinyAuditListPage(List<Link> tabs, List<Group> groups, List<Sa
                 ? ScrutinyUrls.tabs(caller, WorkspaceUrls.audits(caller))
                 : List.of(),
             List.of(group(workspace, today)),
-            samples.map(rows -> SampleList.of(rows, caller)).stream().toList()));
+            samples
+                .filter(rows -> !rows.isEmpty())
+                .map(rows -> SampleList.of(rows, caller))
+                .stream()
+                .toList()));
   }
 
   private static Group group(ScrutinyWorkspace workspace, LocalDate today) {
@@ -72,7 +75,6 @@ public record ScrutinyAuditListPage(List<Link> tabs, List<Group> groups, List<Sa
     return new Group(
         caller.framework().name(),
         WorkspaceUrls.audits(caller),
-        caller.canSeeAccessLog(),
         workspace.tasks().stream()
             .map(
                 task ->

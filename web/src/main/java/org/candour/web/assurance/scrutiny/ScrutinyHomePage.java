@@ -13,6 +13,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.reporting.late.LateCounts;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
@@ -25,6 +26,7 @@ import org.candour.web.reporting.comparison.ComparisonPage;
 /** View model of the scrutineer's home page, with the most urgent partnership first. */
 public record ScrutinyHomePage(
     String heading,
+    LateCounts late,
     String urgent,
     String summary,
     List<Card> cards,
@@ -56,10 +58,14 @@ public record ScrutinyHomePage(
   public record Coming(String date, String partnership, String event, Link link) {}
 
   static ScrutinyHomePage of(
-      List<ScrutinyWorkspace> workspaces, ComparisonPage comparison, LocalDate today) {
+      List<ScrutinyWorkspace> workspaces,
+      List<LateCounts> late,
+      ComparisonPage comparison,
+      LocalDate today) {
     return new ScrutinyHomePage(
         Plural.choose(
             workspaces.size(), "Your scrutiny", "Your " + workspaces.size() + " partnerships"),
+        LateCounts.sum(late),
         workspaces.stream()
             .flatMap(
                 workspace ->

@@ -69,7 +69,12 @@ public record ScrutinyReviewsPage(
 
   private static String label(Measure measure) {
     return switch (measure) {
-      case ACTIONS_ON_TIME, ACTIONS_LATE, ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+      case ACTIONS_ON_TIME,
+          ACTIONS_LATE,
+          ACTIONS_COMPLETED,
+          ACTIONS_NOT_COMPLETED,
+          ACTIONS_OPEN,
+          ACTIONS_OVERDUE ->
           "Actions " + Sentence.uncapitalise(measure.label());
       default -> measure.label();
     };

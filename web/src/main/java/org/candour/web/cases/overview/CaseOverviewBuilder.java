@@ -10,6 +10,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -24,6 +25,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.ClockView;
+import org.candour.web.cases.DelayCard;
 import org.candour.web.cases.MeetingLine;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
@@ -77,6 +79,7 @@ public record CaseOverviewBuilder(
         outcome.filter(made -> !begun).stream().toList(),
         tasks(review, requests, returns),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
+        DelayCard.of(review, view),
         view.nationalDeadline(review).map(NationalDeadline::message).orElse(""),
         ReferralSummary.of(review, view, head.base()),
         requests.stream().map(step -> returns.section(review, step)).toList(),
@@ -206,6 +209,7 @@ public record CaseOverviewBuilder(
                       .map(stage -> "Stage: " + stage.name())
                       .or(() -> review.ended().map(ended -> "Finished")),
                   progress.outcome().map(ReviewOutcome::label),
+                  review.delay().map(Delay::statusText),
                   progress.clock().map(StatutoryClock::headline))
               .flatMap(Optional::stream)
               .collect(Collectors.joining(". "));

@@ -3,6 +3,7 @@ package org.candour.web.cases.overview;
 import java.util.List;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ClockView;
+import org.candour.web.cases.DelayCard;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.MeetingLine;
@@ -33,6 +34,7 @@ public record CasePage(
     List<OutcomeView> outcome,
     Tasks tasks,
     List<ClockView> clock,
+    List<DelayCard> delay,
     String nationalDeadline,
     List<ReferralSummary> referral,
     List<ReturnsPage.Section> returns,

@@ -28,7 +28,7 @@ public record ReviewTypeOption(
 
   /** Lists the review types, marking those that the case already has. */
   static List<ReviewTypeOption> of(Caller caller, String address, Set<String> had) {
-    return caller.framework().caseTypes().stream()
+    return caller.framework().offeredCaseTypes().stream()
         .map(t -> of(t, address, had.contains(t.id())))
         .toList();
   }

@@ -44,7 +44,7 @@ public class ProposalAnswerController extends AbstractReturnController {
   @PathParam("place")
   long place;
 
-  public record View(String caseTitle, ProposalCard proposal, String cancelUrl) {}
+  public record View(String caseTitle, ProposalCard proposal, String meeting, String cancelUrl) {}
 
   @GET
   public Response form() {
@@ -107,6 +107,7 @@ public class ProposalAnswerController extends AbstractReturnController {
                     new View(
                         CaseHeader.name(view),
                         ProposalCard.of(view, proposal),
+                        MeetingWarning.forAnyDate(view, proposal.of()),
                         ReturnUrls.tab(view))))
         .controls(ANSWER, UNTIL, REASON);
   }

@@ -23,7 +23,13 @@ import org.candour.web.cases.ReturnUrls;
  * @param agree the label of the button that agrees; empty if the day asked for has passed
  */
 public record ProposalCard(
-    String heading, String detail, String agree, String decline, String action, boolean moreTime) {
+    String heading,
+    String detail,
+    String warning,
+    String agree,
+    String decline,
+    String action,
+    boolean moreTime) {
 
   static ProposalCard of(CaseView view, ReturnProposal proposal) {
     LocalDate today = LondonTime.dayOf(view.assessment().about());
@@ -46,6 +52,7 @@ public record ProposalCard(
       return new ProposalCard(
           agency + " asks for more time, until " + day,
           reason + (passed ? " That date has passed." : "") + pack,
+          MeetingWarning.forDate(view, proposal.of(), proposal.until().get()),
           passed ? "" : "Agree to " + day,
           "Decline or give another date",
           action,
@@ -60,6 +67,7 @@ public record ProposalCard(
     return new ProposalCard(
         agency + " proposes " + colleague + " as its contact",
         reason + address,
+        "",
         "Agree to " + colleague,
         "Decline",
         action,

@@ -84,6 +84,7 @@ public class ReturnChangeController extends AbstractReturnController {
       String action,
       String cancelUrl,
       String due,
+      String meeting,
       boolean takesDueDate,
       List<Option> people,
       List<Option> nilResponses) {}
@@ -194,6 +195,7 @@ public class ReturnChangeController extends AbstractReturnController {
             ReturnUrls.of(view, owed) + "/change",
             ReturnUrls.tab(view),
             owed.dueDate().map(LondonTime::format).orElse(""),
+            MeetingWarning.forAnyDate(view, owed),
             owed.deadline().isPresent(),
             people,
             owed.nilResponses()));

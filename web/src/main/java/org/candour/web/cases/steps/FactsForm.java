@@ -6,13 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectStorage;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.framework.FactUse;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.DateWarnings;
@@ -23,6 +28,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.LastEditor;
+import org.candour.web.common.form.ParsedField;
 import org.candour.web.common.form.Question;
 
 /**
@@ -52,10 +58,31 @@ record FactsForm(CaseView view, FormData formData) {
     return new ReviewCommand.RecordFacts(changed());
   }
 
+  /** Another type's fact is included only if it has an answer, stored or sent. */
   private List<Field> fields() {
+    Set<String> foreign =
+        FactUse.foreignTo(
+            view.assessment().reviews().stream().map(ReviewStatus::type).toList(),
+            view.framework());
     return view.framework().facts().values().stream()
+        .filter(
+            fact ->
+                !foreign.contains(fact.id())
+                    || known().containsKey(fact.id())
+                    || !ParsedField.of(FormAnswers.FACT + fact.id(), fact, formData)
+                        .equals(ParsedField.empty()))
+        .filter(fact -> fact.meaning() != Meaning.DELAYED || isTested(fact))
         .map(new SubjectStorage(view)::labelled)
         .toList();
+  }
+
+  /** A delay has its own page, but a step that tests the fact waits until it is answered. */
+  private boolean isTested(Field fact) {
+    return view.assessment().all().stream()
+        .flatMap(review -> review.type().steps().stream())
+        .flatMap(step -> step.guard().onlyWhen().stream())
+        .flatMap(Criterion::factIds)
+        .anyMatch(fact.id()::equals);
   }
 
   private Map<String, Value> known() {

@@ -20,6 +20,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.application.messaging.mail.NoticeView;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportService;
@@ -43,7 +44,6 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ConcurrentEditNotice;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -62,6 +62,9 @@ public class StepController extends AbstractController {
 
   /** The action that emails a notice, from the page on which the duty is otherwise recorded. */
   private static final String NOTICE = "notice";
+
+  /** The action that deals with all the notices of a decision. */
+  private static final String NOTICES = "notices";
 
   @Inject AuditService auditService;
   @Inject ReportService reportService;
@@ -83,10 +86,14 @@ public class StepController extends AbstractController {
   @GET
   public Response form(
       @QueryParam("option") @DefaultValue("") String option,
-      @QueryParam("asked") @DefaultValue("") String asked,
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("manual") boolean manual) {
     CaseView view = openCase();
+    if (act.equals(NOTICES)) {
+      return noticesForm(view)
+          .map(form -> form.flow().show(form.initialData()))
+          .orElseGet(() -> PageResponses.redirectTo(caseUrl(view)));
+    }
     Optional<String> elsewhere = dedicatedPage(view, manual).or(() -> uploadPage(view, agency));
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
@@ -96,11 +103,7 @@ public class StepController extends AbstractController {
       data = data.with(FormAnswers.ANSWER + question, "yes");
     }
     data = requireForm(view, data).initialData();
-    FormFlow flow = flow(view, data);
-    boolean choseNothing = option.isEmpty() && !asked.isEmpty();
-    return choseNothing
-        ? flow.reject(data, List.of(FieldError.input("option", StepForm.NO_OPTION)))
-        : flow.show(data);
+    return flow(view, data).show(data);
   }
 
   /** Returns the URL of the page that takes the place of this form, if the step has one. */
@@ -229,7 +232,7 @@ public class StepController extends AbstractController {
         act = DO;
         return sendNotice(view, data);
       }
-      return recordAction(view, data);
+      return act.equals(NOTICES) ? sendNotices(view, data) : recordAction(view, data);
     } catch (NotOfferedException notOffered) {
       return alreadyDone(notOffered.view, data);
     }
@@ -250,6 +253,30 @@ public class StepController extends AbstractController {
         data,
         options -> caseService.execute(user(), reference, command, options),
         updated -> PageResponses.redirectTo(caseUrl(view), RecordedMessage.after(view, updated)));
+  }
+
+  private Optional<NoticesForm> noticesForm(CaseView view) {
+    List<String> steps = view.noticesWith(review, step);
+    List<NoticeView> notices =
+        noticeService.of(user(), reference).orElse(List.of()).stream()
+            .filter(notice -> notice.review().equals(review) && steps.contains(notice.step()))
+            .toList();
+    return notices.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new NoticesForm(
+                view, new StepForm.Target(review, step, act), notices, email.hasServer()));
+  }
+
+  private Response sendNotices(CaseView view, FormData data) {
+    NoticesForm form = noticesForm(view).orElseThrow(() -> new NotOfferedException(view));
+    ProgressCommand.SendNotices command = form.command(data);
+    return form.flow()
+        .submit(
+            data,
+            options -> caseService.execute(user(), reference, command, options),
+            caseUrl(view),
+            command.emailed().isEmpty() ? FlashMessage.RECORDED : FlashMessage.NOTICE);
   }
 
   private Response sendNotice(CaseView view, FormData data) {

@@ -27,9 +27,11 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.Handover;
 import org.candour.engine.meetings.HandoverContent;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NoticeText;
 import org.candour.web.cases.PlanSummary;
+import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
@@ -48,7 +50,7 @@ import org.candour.web.reviews.reports.ReportSummary;
  * The form for an action on a step: its questions, the submitted answers and the resulting command.
  */
 final class StepForm {
-  static final String NO_OPTION = "Choose one of the answers";
+  private static final String NO_OPTION = "Choose one of the answers";
 
   private static final Set<Act> ACTS_NEEDING_REASON =
       Set.of(Act.EXTEND, Act.RAISE_DISAGREEMENT, Act.ESCALATE_DISAGREEMENT);
@@ -159,10 +161,20 @@ final class StepForm {
         ReasonView.of(offer.refused()),
         notes,
         OutstandingReturnsWarning.of(view, target.review(), offer.act()),
+        referrals(),
         EarlierDecision.answeredBy(view, reviewStatus, target.step()),
         PlanSummary.of(view, target.review(), step),
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
         CaseHeader.scrutinyReportUrl(view));
+  }
+
+  /** Until a review has an outcome, each decision and endorsement is about what was referred. */
+  private List<ReferralSummary> referrals() {
+    boolean weighsReferral =
+        (offer.act() == Act.DECIDE || offer.act() == Act.ENDORSE)
+            && !reviewStatus.type().isMatter()
+            && ReviewOutcome.of(reviewStatus).isEmpty();
+    return weighsReferral ? ReferralSummary.of(reviewStatus, view, caseUrl()) : List.of();
   }
 
   /** Returns what the form starts with: a settlement starts from the answers that were proposed. */
@@ -180,18 +192,12 @@ final class StepForm {
     String picked =
         formData.text("option").isEmpty() ? proposal().option() : formData.text("option");
     return new StepPage.Choice(
-        legend(),
-        visibleOptions().stream().map(option -> OptionView.of(option, picked)).toList(),
-        isChoosing(),
-        choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "");
-  }
-
-  private boolean isChoosing() {
-    return choosesFirst() && chosen().isEmpty();
+        legend(), visibleOptions().stream().map(option -> OptionView.of(option, picked)).toList());
   }
 
   private StepPage.Fields fields(List<FieldError> errors) {
-    List<PathwayQuestion> asked = isChoosing() ? List.of() : questions();
+    List<PathwayQuestion> asked =
+        questionsFor(offer.options().stream().map(Offer.Choice::id).toList());
     boolean hidesSubjects =
         view.assessment()
             .matter()
@@ -231,8 +237,20 @@ final class StepForm {
     return new StepDateField(offer.act(), reviewStatus, stepStatus);
   }
 
-  private Question question(PathwayQuestion question, List<FieldError> errors) {
-    return StepDocuments.question(view, target.review(), question, formData, errors);
+  private StepPage.Asked question(PathwayQuestion question, List<FieldError> errors) {
+    List<String> onlyFor = new ArrayList<>();
+    List<Integer> notFor = new ArrayList<>();
+    for (Offer.Choice option : visibleOptions()) {
+      if (question.onlyFor().isEmpty() || question.onlyFor().contains(option.id())) {
+        onlyFor.add("“" + option.label() + "”");
+      } else {
+        notFor.add(visibleOptions().indexOf(option) + 1);
+      }
+    }
+    return new StepPage.Asked(
+        StepDocuments.question(view, target.review(), question, formData, errors),
+        notFor.isEmpty() ? "" : Sentence.or(onlyFor),
+        notFor);
   }
 
   private String legend() {
@@ -257,21 +275,23 @@ final class StepForm {
     return offer.act() == Act.ESCALATE_DISAGREEMENT ? List.of() : offer.options();
   }
 
-  /** Whether the option is chosen on a separate page first, because the questions depend on it. */
-  private boolean choosesFirst() {
+  private boolean questionsDependOnOption() {
     return !offer.options().isEmpty()
         && offer.questions().stream().anyMatch(question -> !question.onlyFor().isEmpty());
   }
 
-  private Optional<Offer.Choice> chosen() {
-    return offer.options().stream().filter(o -> formData.is("option", o.id())).findFirst();
+  private List<PathwayQuestion> questions() {
+    return questionsFor(List.of(formData.text("option")));
   }
 
-  private List<PathwayQuestion> questions() {
-    String option = formData.text("option");
+  private List<PathwayQuestion> questionsFor(List<String> options) {
     return offer.questions().stream()
         .filter(question -> !view.assessment().facts().isAnsweredForEach(question.field().id()))
-        .filter(question -> !choosesFirst() || question.applies(option, view.assessment().facts()))
+        .filter(
+            question ->
+                !questionsDependOnOption()
+                    || options.stream()
+                        .anyMatch(option -> question.applies(option, view.assessment().facts())))
         .map(question -> question.in(view.assessment().facts()))
         .toList();
   }

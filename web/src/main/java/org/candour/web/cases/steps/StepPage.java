@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.web.cases.PlanSummary;
+import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.OptionView;
@@ -58,18 +59,22 @@ public record StepPage(
       List<ReasonView> refused,
       List<String> notes,
       List<String> notAnswered,
+      List<ReferralSummary> referrals,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
       List<ReportSummary> reports,
       String scrutinyReportHref) {}
 
+  /** The choice between the action's options. */
+  public record Choice(String legend, List<OptionView> options) {}
+
   /**
-   * The choice between the action's options.
+   * A question, which the page reveals when an option that needs it is selected.
    *
-   * @param choosing whether this page only chooses the option, with the questions to follow
-   * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
+   * @param onlyFor names those options; empty if every option needs it
+   * @param notFor the positions of the other options, from 1
    */
-  public record Choice(String legend, List<OptionView> options, boolean choosing, String chosen) {}
+  public record Asked(Question question, String onlyFor, List<Integer> notFor) {}
 
   /**
    * What the form asks besides the option.
@@ -81,7 +86,7 @@ public record StepPage(
       List<Question.Pick> agencies,
       Day day,
       boolean asksReason,
-      List<Question> questions,
+      List<Asked> questions,
       boolean answeredByReport,
       boolean hidesSubjects) {}
 

@@ -144,7 +144,7 @@ public class UnderWayController extends AbstractController {
 
   /** Returns a link to the form of each type of review. */
   static List<Link> links(Caller caller, String from) {
-    return caller.framework().caseTypes().stream()
+    return caller.framework().offeredCaseTypes().stream()
         .map(type -> Link.to(type.name(), url(caller) + Urls.of(type.id()) + query(from)))
         .toList();
   }

@@ -22,7 +22,7 @@ public record ParsedField(Optional<Value> value, Optional<String> error) {
     return new ParsedField(Optional.of(value), Optional.empty());
   }
 
-  static ParsedField empty() {
+  public static ParsedField empty() {
     return new ParsedField(Optional.empty(), Optional.empty());
   }
 

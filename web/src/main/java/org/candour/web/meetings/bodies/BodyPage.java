@@ -13,28 +13,22 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Body;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
-import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
 /**
- * View model of a body: its meeting programme, duties and standing agenda items.
+ * View model of the meetings on a group's page: the programme, attendance and standing agenda
+ * items.
  *
- * @param day the date for which it is shown
  * @param call the URL for booking a meeting; empty if the user may not
  * @param attended its members' attendance in the last twelve months, for users who may see it
  * @param raise the URL for raising an item; empty if the user may not
  */
 public record BodyPage(
-    String name,
-    String day,
     String call,
     List<OccurrenceView> programme,
     List<OccurrenceView> missed,
-    List<DutyPanel> duties,
     List<Item> agenda,
     List<MemberAttendanceRow> attended,
     List<Upcoming> upcoming,
@@ -50,7 +44,7 @@ public record BodyPage(
    */
   public record Item(String name, String when, ReasonView rule) {}
 
-  static BodyPage of(
+  public static BodyPage of(
       BodyView view,
       UpcomingBusiness business,
       List<MemberAttendanceRow> attended,
@@ -59,18 +53,17 @@ public record BodyPage(
     Caller caller = business.caller();
     String meetings = Urls.of("p", caller.user().partnership().value(), "meetings");
     return new BodyPage(
-        name(view),
-        LondonTime.format(view.day()),
         canBook ? meetings + "/call?body=" + view.body() : "",
         OccurrenceView.notMissed(view.programme(), now),
         OccurrenceView.missed(view.programme(), now),
-        view.duties().stream().map(duty -> DutyPanel.of(duty, view, caller, now)).toList(),
         items(view.agenda()),
         attended,
         business.items().stream()
             .map(line -> upcoming(line, meetings + Urls.of(view.body())))
             .toList(),
-        business.mayRaise() ? url(caller, view.body()) + "/raise" : "");
+        business.mayRaise()
+            ? Urls.of("p", caller.user().partnership().value(), "bodies", view.body(), "raise")
+            : "");
   }
 
   private static Upcoming upcoming(UpcomingBusiness.Line line, String meetingsUrl) {
@@ -112,15 +105,8 @@ public record BodyPage(
     return months.isEmpty() ? "At every meeting" : "At meetings in " + Sentence.and(months);
   }
 
-  /** Returns the layout of a page below the meeting list. */
-  static Page layout(Caller caller, String title) {
-    return Page.of(caller, MenuSection.MEETINGS, title)
-        .withBreadcrumbs(
-            Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings")));
-  }
-
   /** Returns the URL of a body. */
   public static String url(Caller caller, String body) {
-    return Urls.of("p", caller.user().partnership().value(), "bodies", body);
+    return Urls.of("p", caller.user().partnership().value(), "groups", body);
   }
 }

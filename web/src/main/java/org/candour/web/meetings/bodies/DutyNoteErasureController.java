@@ -84,7 +84,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
         "The date and the name of the person who completed the task are kept.",
         "To fix a mistake, withdraw the entry and record it again instead.",
         DutyPanel.url(caller, duty.id()) + Urls.of(Long.toString(entry.sequence()), "erase"),
-        StandingDutyController.returnUrl(caller, view),
+        DutyPanel.url(caller, duty.id()),
         "");
   }
 

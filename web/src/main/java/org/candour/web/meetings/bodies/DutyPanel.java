@@ -8,8 +8,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.meetings.BodyView;
-import org.candour.domain.body.frequency.ExpectedOccurrence;
-import org.candour.domain.body.frequency.Frequency;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
@@ -17,9 +15,10 @@ import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.meetings.RecurringObligation;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
@@ -29,22 +28,22 @@ import org.candour.web.common.Urls;
  * View model of a standing duty, which belongs to no review.
  *
  * @param notCounted the withdrawn entries that still hold a note, for users who may erase it
- * @param href the URL for recording it as done; empty if the user may not
+ * @param overdueSince the day by which it was due; empty unless that has passed
+ * @param periods what was required and done in each period
  * @param work the completions by work in the service, newest first
  * @param register the URL of the register in which the work is done; empty if there is none
  */
 public record DutyPanel(
-    String id,
     String name,
     String owner,
     String frequency,
     String reportedTo,
     ReasonView rule,
-    List<OccurrenceView> rounds,
-    List<OccurrenceView> missed,
+    DueLabel status,
+    String overdueSince,
+    List<String> periods,
     List<Line> done,
     List<Line> notCounted,
-    String href,
     List<Work> work,
     String register) {
   /**
@@ -66,24 +65,27 @@ public record DutyPanel(
   /** A completion by work in the service, with the matter that is its evidence. */
   public record Work(String when, Link matter) {}
 
-  static DutyPanel of(RecurringDuty duty, BodyView view, Caller caller, Instant now) {
-    String here = url(caller, duty.id());
+  static DutyPanel of(RecurringDuty duty, BodyView view, Caller caller) {
+    Instant now = LondonTime.startOf(view.day());
+    Optional<LocalDate> due = view.due(duty.id());
     return new DutyPanel(
-        duty.id(),
         duty.name(),
         Sentence.capitalise(duty.owner().displayText()),
-        String.join("; ", duty.frequencies().stream().map(Frequency::displayText).toList()),
+        duty.frequencyText(),
         duty.tells().isEmpty() ? "" : Sentence.and(duty.tells()),
         ReasonView.of(duty.rule()),
-        OccurrenceView.notMissed(view.obligations(duty.id()), now),
-        OccurrenceView.missed(view.obligations(duty.id()), now),
+        due.map(day -> DueLabel.of(LondonTime.endOf(day), false, Optional.empty(), now))
+            .orElse(DueLabel.NOTHING_DUE),
+        due.filter(day -> DueDates.of(day).isOverdue(view.day()))
+            .map(LondonTime::format)
+            .orElse(""),
+        view.obligations(duty.id()).stream().map(owed -> owed.expected().message()).toList(),
         lines(view.done().stream(), duty, view, caller),
         lines(
             view.notCounted().stream().filter(e -> EntryErasurePolicy.canErase(caller, e)),
             duty,
             view,
             caller),
-        view.mine().contains(duty.id()) ? here : "",
         work(duty, view, caller),
         scrutinyUrl(duty, caller)
             .or(() -> reportUrl(duty, view, caller))
@@ -103,12 +105,8 @@ public record DutyPanel(
   private static Optional<String> reportUrl(RecurringDuty duty, BodyView view, Caller caller) {
     String list = Urls.of("p", caller.user().partnership().value(), "reports");
     Optional<LocalDate> due =
-        view.obligations(duty.id()).stream()
-            .map(RecurringObligation::expected)
-            .filter(ExpectedOccurrence::open)
-            .map(ExpectedOccurrence::by)
-            .filter(day -> !day.isAfter(view.day().plusDays(DueRow.NOTICE.toDays())))
-            .findFirst();
+        view.due(duty.id())
+            .filter(day -> !day.isAfter(view.day().plusDays(DueRow.NOTICE.toDays())));
     return view.framework()
         .reportFor(duty)
         .map(

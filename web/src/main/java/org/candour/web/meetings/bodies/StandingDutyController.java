@@ -24,10 +24,9 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -36,7 +35,7 @@ import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the standing duties, records that one was done, and withdraws such a record. */
+/** Shows a standing duty, records that it was done, and withdraws such a record. */
 @Path("p/{partnership}/duties")
 @Controller
 @RequestScoped
@@ -47,38 +46,32 @@ public class StandingDutyController extends AbstractController {
   private static final int PERIODS_OFFERED = 8;
 
   @Inject DutyService dutyService;
-  @Inject PageClock clock;
 
   /** View model of the form that records a duty as done. */
   public record Completion(
       String body,
-      String name,
+      DutyPanel duty,
       String owner,
-      ReasonView rule,
       String action,
       String back,
       boolean canRecord,
-      boolean opensWork,
       List<Link> underWay,
       List<Option> periods) {}
 
   /** View model of the confirmation for withdrawing a completion. */
   public record Withdrawal(String body, String name, DutyPanel.Line line, String back) {}
 
+  /** Each group lists its own duties, under Business. */
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
-    Caller caller = caller();
-    return PageResponses.show(
-        "meetings/bodies/duties.vm",
-        BodyPage.layout(caller, "Recurring tasks").withBanner(FlashMessage.textFor(done)),
-        DutiesPage.of(dutyService.all(caller.user()), caller, clock.instant()));
+  public Response list() {
+    return PageResponses.redirectTo(businessUrl(caller()));
   }
 
   @GET
   @Path("{duty}")
-  public Response form(@PathParam("duty") String duty) {
+  public Response form(@PathParam("duty") String duty, @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    return completionFlow(caller, view(caller, duty), duty).show();
+    return completionFlow(caller, view(caller, duty), duty, FlashMessage.textFor(done)).show();
   }
 
   @POST
@@ -87,11 +80,11 @@ public class StandingDutyController extends AbstractController {
   public Response done(@PathParam("duty") String duty, FormData data) {
     Caller caller = caller();
     BodyView view = view(caller, duty);
-    return completionFlow(caller, view, duty)
+    return completionFlow(caller, view, duty, "")
         .submit(
             data,
             options -> dutyService.recordDone(user(), command(view, duty, data), options),
-            returnUrl(caller, view),
+            DutyPanel.url(caller, duty),
             FlashMessage.RECORDED);
   }
 
@@ -112,7 +105,7 @@ public class StandingDutyController extends AbstractController {
             data,
             options ->
                 dutyService.withdraw(user(), new DutyCommand.TakeBackDuty(duty, sequence), options),
-            view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK));
+            view -> PageResponses.redirectTo(DutyPanel.url(caller, duty), FlashMessage.TAKEN_BACK));
   }
 
   static DutyCommand.Completion command(BodyView view, String duty, FormData data) {
@@ -139,19 +132,17 @@ public class StandingDutyController extends AbstractController {
         .onlyIf(data -> !periods.isEmpty());
   }
 
-  static FormFlow completionFlow(Caller caller, BodyView view, String id) {
+  static FormFlow completionFlow(Caller caller, BodyView view, String id, String banner) {
     RecurringDuty duty = view.duty(id).orElseThrow(NotFoundException::new);
     List<ReportPeriod> periods = periods(view, id);
     Completion model =
         new Completion(
             BodyPage.name(view),
-            duty.name(),
+            DutyPanel.of(duty, view, caller),
             duty.owner().displayText(),
-            ReasonView.of(duty.rule()),
             DutyPanel.url(caller, id),
-            returnUrl(caller, view),
+            businessUrl(caller),
             view.mine().contains(id),
-            duty.opens().isPresent(),
             view.workUnderWay(id).stream()
                 .map(
                     reference ->
@@ -166,7 +157,9 @@ public class StandingDutyController extends AbstractController {
     return FormFlow.of(
             form ->
                 new FormPage(
-                    "meetings/bodies/done.vm", subpage(caller, "Complete a recurring task"), model))
+                    "meetings/bodies/done.vm",
+                    subpage(caller, duty.name()).withBanner(banner),
+                    model))
         .controls(periodControl(periods), NOTE)
         .acceptingPastEvent()
         .refusalAt("why", "why");
@@ -179,8 +172,7 @@ public class StandingDutyController extends AbstractController {
   private FormPage withdrawalPage(Caller caller, String duty, long sequence) {
     BodyView view = view(caller, duty);
     DutyPanel panel =
-        DutyPanel.of(
-            view.duty(duty).orElseThrow(NotFoundException::new), view, caller, clock.instant());
+        DutyPanel.of(view.duty(duty).orElseThrow(NotFoundException::new), view, caller);
     DutyPanel.Line line =
         panel.done().stream()
             .filter(done -> done.sequence() == sequence && !done.href().isEmpty())
@@ -189,7 +181,7 @@ public class StandingDutyController extends AbstractController {
     return new FormPage(
         "meetings/bodies/back.vm",
         subpage(caller, "Withdraw an entry"),
-        new Withdrawal(BodyPage.name(view), panel.name(), line, returnUrl(caller, view)));
+        new Withdrawal(BodyPage.name(view), panel.name(), line, DutyPanel.url(caller, duty)));
   }
 
   private BodyView view(Caller caller, String duty) {
@@ -206,22 +198,12 @@ public class StandingDutyController extends AbstractController {
         .orElseThrow(NotFoundException::new);
   }
 
-  /**
-   * Returns the URL to go back to: the body's page, or the duty list for a duty that belongs to no
-   * body.
-   */
-  static String returnUrl(Caller caller, BodyView view) {
-    return view.body().isEmpty() ? list(caller) : BodyPage.url(caller, view.body());
-  }
-
-  private static String list(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "duties");
+  private static String businessUrl(Caller caller) {
+    return Urls.of("p", caller.user().partnership().value(), "business");
   }
 
   static Page subpage(Caller caller, String title) {
-    return BodyPage.layout(caller, title)
-        .withBreadcrumbs(
-            Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings")),
-            Link.to("Recurring tasks", list(caller)));
+    return Page.of(caller, MenuSection.BUSINESS, title)
+        .withBreadcrumbs(Link.to("Business", businessUrl(caller)));
   }
 }

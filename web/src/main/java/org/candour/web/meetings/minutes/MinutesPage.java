@@ -9,6 +9,7 @@ import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
@@ -58,7 +59,12 @@ public record MinutesPage(
    * @param sequence the sequence number of the entry that sent them
    */
   public record Approval(
-      boolean canSend, List<Pick> chairs, boolean awaitsUser, boolean canConfirm, long sequence) {}
+      boolean canSend,
+      List<Pick> chairs,
+      List<String> absences,
+      boolean awaitsUser,
+      boolean canConfirm,
+      long sequence) {}
 
   /**
    * One section.
@@ -104,6 +110,15 @@ public record MinutesPage(
     return new Approval(
         view.canEdit(),
         view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
+        view.chairs().stream()
+            .flatMap(
+                person ->
+                    person
+                        .awayUntil()
+                        .map(
+                            day -> person.name() + " is away until " + LondonTime.format(day) + ".")
+                        .stream())
+            .toList(),
         view.confirms(),
         view.omissions().allowConfirmation(),
         view.sent().map(MinutesView.Sending::sequence).orElse(0L));

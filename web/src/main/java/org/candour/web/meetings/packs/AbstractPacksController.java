@@ -138,6 +138,13 @@ public abstract class AbstractPacksController extends AbstractController {
     if (view.packs().isEmpty() && meetingPack.isPresent()) {
       return PageResponses.redirectTo(meetingPack.get());
     }
+    if (refusals.isEmpty()
+        && meetingPack.isEmpty()
+        && view.packs().size() == 1
+        && !view.canCreate()
+        && !layout.canSend()) {
+      return PageResponses.redirectTo(layout.address() + "/" + view.packs().get(0).number());
+    }
     return refusals.isEmpty()
         ? listFlow(view).show()
         : listFlow(view)

@@ -29,7 +29,7 @@ public record AccountPage(String roles, String agencies, List<Link> settings, Li
     signInSettings.ifPresent(
         url -> settings.add(Link.to("Your password, authenticator app and passkeys", url)));
     if (hasOtherPartnerships) {
-      settings.add(Link.to("Switch partnership", "/"));
+      settings.add(Link.to("Switch partnership", "/partnerships"));
     }
     return new AccountPage(
         caller.role() == PrimaryRole.AGENCY_CONTACT

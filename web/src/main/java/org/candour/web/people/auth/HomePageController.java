@@ -14,15 +14,18 @@ import java.util.List;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows.Membership;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PendingInvitationService;
 import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.TaskCounts;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
@@ -46,6 +49,7 @@ public class HomePageController extends AbstractController {
   @Inject SavedForms savedForms;
   @Inject PendingInvitationService invitations;
   @Inject AccountProfiles profiles;
+  @Inject EmailAvailability email;
 
   @GET
   public Response enter(
@@ -67,13 +71,36 @@ public class HomePageController extends AbstractController {
     }
     return all.size() == 1 && !operates
         ? PageResponses.redirectTo(landingUrl(all.get(0), person))
-        : PageResponses.show(
-            "auth/choose.vm",
-            Page.plain("Choose a partnership"),
-            new Choices(
-                all.stream().map(m -> Link.to(m.name(), landingUrl(m, person))).toList(),
-                comparisonService.isScrutineer(person),
-                operates));
+        : choose();
+  }
+
+  /** Lists the user's partnerships, with how much waits in each. */
+  @GET
+  @Path("partnerships")
+  public Response choose() {
+    PersonId person = account();
+    return PageResponses.show(
+        "auth/choose.vm",
+        Page.plain("Choose a partnership"),
+        new Choices(
+            partnershipService.of(person).stream()
+                .map(
+                    in ->
+                        new Choice(
+                            in.name(),
+                            landingUrl(in, person),
+                            homeService.counts(user(in, person), email.hasServer())))
+                .toList(),
+            comparisonService.isScrutineer(person),
+            operating.isOperator(person)));
+  }
+
+  /** One of the user's partnerships. */
+  public record Choice(String name, String href, TaskCounts counts) {
+    public String tasks() {
+      return Sentence.capitalise(TaskCounts.describe(counts.total(), counts.more()))
+          + counts.nextDue().map(day -> ". Next due " + LondonTime.format(day)).orElse("");
+    }
   }
 
   /**
@@ -82,7 +109,7 @@ public class HomePageController extends AbstractController {
    * @param scrutineer whether the user may compare partnerships
    * @param operator whether the user is an operator, who opens and closes partnerships
    */
-  public record Choices(List<Link> partnerships, boolean scrutineer, boolean operator) {}
+  public record Choices(List<Choice> partnerships, boolean scrutineer, boolean operator) {}
 
   private boolean isScrutineerOnly(Membership in, PersonId person) {
     return partnershipService

@@ -61,11 +61,6 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
     return Stream.concat(notSet.stream(), readings.stream());
   }
 
-  /** Returns the hash of each assumption that is still to be confirmed. */
-  public List<ByteString> assumptions() {
-    return readings.stream().map(Question::sentence).toList();
-  }
-
   public int count() {
     return notSet.size() + readings.size();
   }

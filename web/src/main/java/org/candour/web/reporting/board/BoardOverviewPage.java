@@ -15,11 +15,16 @@ import org.candour.web.common.charts.ChartCard;
  * View model of the partnership overview.
  *
  * @param query selects the same year in a download
+ * @param paperQuery the same for the board paper, which covers the last 12 months in place of this
+ *     year
  * @param importHref where past reviews are imported, if there are none and the user can do so
  */
 public record BoardOverviewPage(
     String base,
     String query,
+    String paperQuery,
+    boolean takesChairText,
+    LateTable late,
     String heading,
     List<BoardOverview.Item> waiting,
     int moreWaiting,
@@ -44,7 +49,10 @@ public record BoardOverviewPage(
     return new BoardOverviewPage(
         base,
         query,
-        "Waiting for a decision or challenge"
+        overview.year().contains(overview.today()) ? "" : query,
+        overview.takesChairText(),
+        LateTable.of(overview.caller(), overview.late()),
+        "Waiting for a decision"
             + overview
                 .meeting()
                 .map(

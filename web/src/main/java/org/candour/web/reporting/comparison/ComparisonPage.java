@@ -17,6 +17,7 @@ public record ComparisonPage(
     List<ChartCard> charts,
     ChartCard concerns,
     List<String> notes,
+    String definitions,
     List<Link> lists) {
 
   public static ComparisonPage of(Comparison comparison) {
@@ -42,6 +43,7 @@ public record ComparisonPage(
             ChartCard.of(charts.get(3))),
         ChartCard.of(charts.get(4)),
         comparison.notes(),
+        comparison.definitions(charts),
         comparison.partnerships().stream()
             .filter(
                 each ->

@@ -59,8 +59,12 @@ public class HistoryController extends AbstractController {
       @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     if (actions.equals("open")) {
-      OpenActionsPage open = openActions(caller);
-      return trackingFlow(caller, open, done).show(open.initialValues(review));
+      require(caller.canReadHistory());
+      if (review.isEmpty() || !HistoryService.canImport(caller)) {
+        return PageResponses.redirectTo(OpenActionsPage.trackedUrl(caller));
+      }
+      OpenActionsPage open = openActions(caller, review);
+      return trackingFlow(caller, open, done).show(open.initialValues());
     }
     boolean onlyDue = disposal.equals("due");
     return PageResponses.show(
@@ -73,9 +77,9 @@ public class HistoryController extends AbstractController {
   /** Gives the selected open actions to their owners. */
   @POST
   @MaxBodySize(MAX_FORM_BYTES)
-  public Response track(FormData data) {
+  public Response track(@QueryParam("selected") @DefaultValue("") String reviews, FormData data) {
     Caller caller = manager();
-    return trackingFlow(caller, openActions(caller), null)
+    return trackingFlow(caller, openActions(caller, reviews), null)
         .submit(
             data,
             options -> historyService.track(user(), OpenActionsPage.command(data), options),
@@ -83,10 +87,14 @@ public class HistoryController extends AbstractController {
             FlashMessage.HISTORY_TRACKED);
   }
 
-  private OpenActionsPage openActions(Caller caller) {
+  /** Builds the form for the past reviews whose ids commas separate or, without any, for all. */
+  private OpenActionsPage openActions(Caller caller, String reviews) {
+    List<String> ids = List.of(reviews.split(",", -1));
     return OpenActionsPage.of(
         caller,
-        historyService.withOpenActions(caller.user()).orElseThrow(NotFoundException::new),
+        historyService.withOpenActions(caller.user()).orElseThrow(NotFoundException::new).stream()
+            .filter(review -> reviews.isEmpty() || ids.contains(review.id()))
+            .toList(),
         LondonTime.dayOf(now()));
   }
 
@@ -95,7 +103,7 @@ public class HistoryController extends AbstractController {
             form ->
                 new FormPage(
                     "history/actions.vm",
-                    HistoryListPage.subpage(caller, "Open imported actions")
+                    HistoryListPage.subpage(caller, "Give actions to their owners")
                         .withBanner(FlashMessage.textFor(done)),
                     page))
         .controls(page.controls());

@@ -19,11 +19,7 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 
-/**
- * View model of the imported actions that are still open, earliest due first.
- *
- * @param action where the form that gives them to their owners is sent; empty for the scrutineer
- */
+/** View model of the form that gives open imported actions to their owners, earliest due first. */
 public record OpenActionsPage(List<Row> rows, String action, List<Option> agencies) {
   private static final String ACTIONS = "actions";
   private static final int REVIEWS_IN_URL = 40;
@@ -31,7 +27,6 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
   /** One action. Its owner or due date is empty if the plan did not give one. */
   public record Row(
       String id,
-      String reviewId,
       String href,
       String text,
       String review,
@@ -40,14 +35,10 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
       String status,
       String notes) {}
 
-  static String url(Caller caller) {
-    return HistoryListPage.url(caller) + "?actions=open";
-  }
-
   /** Returns the URL of the page with the actions of these past reviews selected. */
   static String url(Caller caller, List<String> reviews) {
-    return url(caller)
-        + "&selected="
+    return HistoryListPage.url(caller)
+        + "?actions=open&selected="
         + reviews.stream().limit(REVIEWS_IN_URL).collect(Collectors.joining(","));
   }
 
@@ -57,20 +48,11 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
 
   /** Returns how many rows can be selected, from the first. */
   public int selectable() {
-    return action.isEmpty() ? 0 : Math.min(rows.size(), HistoryService.MAX_TRACKED);
+    return Math.min(rows.size(), HistoryService.MAX_TRACKED);
   }
 
-  /** Selects the actions of the past reviews with these ids, which commas separate. */
-  FormData initialValues(String reviews) {
-    List<String> ids = List.of(reviews.split(",", -1));
-    return FormData.empty()
-        .with(
-            ACTIONS,
-            rows.stream()
-                .limit(selectable())
-                .filter(row -> ids.contains(row.reviewId()))
-                .map(Row::id)
-                .toList());
+  FormData initialValues() {
+    return FormData.empty().with(ACTIONS, rows.stream().limit(selectable()).map(Row::id).toList());
   }
 
   List<Control<?>> controls() {
@@ -116,7 +98,7 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
                     entry -> entry.getValue().progress().due().orElse(LocalDate.MAX)))
             .map(entry -> row(caller, entry.getKey(), entry.getValue(), today))
             .toList(),
-        HistoryService.canImport(caller) ? url(caller) : "",
+        url(caller, reviews.stream().map(PastReview::id).toList()),
         caller.framework().agencies().values().stream()
             .map(agency -> new Option(agency.id(), agency.name()))
             .toList());
@@ -126,7 +108,6 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
     PastItem.Progress progress = action.progress();
     return new Row(
         action.id(),
-        review.id(),
         HistoryListPage.url(caller) + Urls.of(review.id()) + "#item-" + action.id(),
         action.text(),
         review.reference(),
@@ -134,7 +115,7 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
             ? ""
             : caller.framework().register().agencyName(progress.agency()),
         progress.due().map(LondonTime::format).orElse(""),
-        progress.due().filter(today::isAfter).isPresent() ? "Overdue" : progress.status().label(),
+        progress.isOverdue(today) ? "Overdue" : progress.status().label(),
         progress.hasOwnerAndDueDate() ? "" : action.notes());
   }
 }

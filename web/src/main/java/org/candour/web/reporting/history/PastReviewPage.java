@@ -147,7 +147,7 @@ public record PastReviewPage(
   private static Item item(Caller caller, PastReviewView view, PastItem item) {
     PastItem.Progress progress = item.progress();
     boolean action = item.kind() == PastItem.Kind.ACTION;
-    String status = item.tracked().isPresent() ? "Given to its owner" : progress.status().label();
+    String status = item.tracked().isPresent() ? "Kept under Actions" : progress.status().label();
     String practice = item.goodPractice() ? "Good practice" : "";
     return new Item(
         item.id(),

@@ -36,6 +36,7 @@ public record PeriodReportPage(
     boolean whole,
     List<PassageView> summary,
     List<Section> sections,
+    String definitions,
     List<String> differences) {
 
   /**
@@ -71,10 +72,10 @@ public record PeriodReportPage(
     return new PeriodReportPage(
         report.title(),
         url(report),
-        report.state().label(),
-        colour(report.state()),
+        report.withdrawn() ? "Withdrawn" : report.state().label(),
+        report.withdrawn() ? "grey" : colour(report.state()),
         LondonTime.format(report.asAt()),
-        report.asAt().equals(report.period().last()),
+        !report.asAt().isBefore(report.period().last()),
         report.frozenOn().map(LondonTime::format).orElse(""),
         !started && report.canEdit()
             ? base
@@ -91,6 +92,7 @@ public record PeriodReportPage(
             .filter(section -> report.frozenOn().isEmpty() || !section.isEmpty())
             .map(section -> section(report, section))
             .toList(),
+        report.definitions(),
         report.differences());
   }
 

@@ -35,8 +35,8 @@ public record ReportListPage(List<Kind> kinds) {
           .add(
               new Line(
                   Link.to(report.period().label(), href),
-                  report.state().label(),
-                  PeriodReportPage.colour(report.state())));
+                  report.withdrawn() ? "Withdrawn" : report.state().label(),
+                  report.withdrawn() ? "grey" : PeriodReportPage.colour(report.state())));
     }
     return new ReportListPage(List.copyOf(kinds.values()));
   }

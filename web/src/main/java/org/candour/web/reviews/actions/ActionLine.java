@@ -1,11 +1,15 @@
 package org.candour.web.reviews.actions;
 
 import java.time.LocalDate;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.actions.ImportedAction;
+import org.candour.application.reviews.actions.ListedAction;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
+import org.candour.engine.summary.ActionSummary;
 import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;
 
@@ -16,6 +20,7 @@ import org.candour.web.common.Urls;
  * @param progress the latest progress report; empty if there is none
  * @param changed what was done and what changed as a result; empty until reported
  * @param recommendation the recommendation that the action addresses; empty if there is none
+ * @param moved its first due date and why that changed; empty if it has not
  * @param check the result of its impact check; empty if there is none
  */
 public record ActionLine(
@@ -34,9 +39,63 @@ public record ActionLine(
     String type,
     String measure,
     String check,
-    String ownership) {
+    String ownership,
+    String moved,
+    boolean imported) {
+  private static final String NO_TASK = "No one has this as a task.";
 
-  static ActionLine of(ActionView view, LocalDate today) {
+  static ActionLine of(ListedAction action, LocalDate today) {
+    return action instanceof ImportedAction past
+        ? imported(past, today)
+        : live((ActionView) action, today);
+  }
+
+  private static ActionLine imported(ImportedAction action, LocalDate today) {
+    PastItem item = action.item();
+    PastItem.Progress progress = item.progress();
+    Badge badge =
+        progress
+            .due()
+            .filter(due -> progress.status().isOpen())
+            .map(
+                due ->
+                    badge(
+                        progress.status() == ActionSummary.Status.IN_PROGRESS
+                            ? State.UNDER_WAY
+                            : State.AGREED,
+                        due,
+                        today))
+            .orElseGet(
+                () ->
+                    new Badge(
+                        progress.status() == ActionSummary.Status.REPORTED_DONE
+                            ? Badge.Look.DONE
+                            : Badge.Look.REST,
+                        progress.status().label()));
+    return new ActionLine(
+        ("Imported action " + item.number()).strip(),
+        Urls.of("p", action.caller().user().partnership().value(), "history", action.review().id())
+            + "#item-"
+            + item.id(),
+        action.reference(),
+        false,
+        "",
+        item.text(),
+        action.owner(),
+        progress.due().map(LondonTime::format).orElse(""),
+        badge,
+        progress.status().isOpen() ? NO_TASK : "",
+        "",
+        action.recommendation().orElse(""),
+        action.typeName(),
+        "",
+        action.checkResult(),
+        "",
+        "",
+        true);
+  }
+
+  private static ActionLine live(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
     String base =
         Urls.of("p", view.caller().user().partnership().value(), "cases", view.reference());
@@ -56,12 +115,22 @@ public record ActionLine(
         view.origin().stream().findFirst().orElse(""),
         view.measure(),
         view.checkResult(),
-        ownership(view));
+        ownership(view),
+        action.by().equals(action.dates().first())
+            ? ""
+            : "First due "
+                + LondonTime.format(action.dates().first())
+                + ". Reason for the change: "
+                + view.movedBecause(),
+        false);
   }
 
   /** Gives the action's type, and whether its owner has accepted it before starting. */
   private static String ownership(ActionView view) {
     ActionStatus action = view.action();
+    if (action.sharedBy().isPresent() && action.state().isOpen()) {
+      return "The business unit records its progress until one agency leads it.";
+    }
     String acceptance =
         action.acceptedAt().isPresent()
             ? "Accepted by the owner."
@@ -91,14 +160,21 @@ public record ActionLine(
                 check.result() == ActionPlanEvent.ImpactChecked.Result.IMPROVED
                     ? new Badge(Badge.Look.DONE, "Impact checked: improved")
                     : new Badge(Badge.Look.RISK, "Impact checked: unchanged"))
-        .orElseGet(() -> badge(action.state(), action.by(), today));
+        .orElseGet(() -> badge(action.state(), action.dates().binding(), today));
   }
 
-  static Badge badge(State state, LocalDate by, LocalDate today) {
-    if (!state.isOpen()) {
-      return new Badge(state.waits() ? Badge.Look.RISK : Badge.Look.DONE, state.displayText());
-    }
+  private static Badge badge(State state, LocalDate by, LocalDate today) {
     Badge due = Badge.due(LondonTime.endOf(by), LondonTime.startOf(today));
-    return state == State.UNDER_WAY ? new Badge(due.look(), "In progress. " + due.text()) : due;
+    return switch (state) {
+      case AGREED -> due;
+      case UNDER_WAY -> new Badge(due.look(), "In progress. " + due.text());
+      case CANNOT ->
+          new Badge(
+              due.look() == Badge.Look.OVER ? Badge.Look.OVER : Badge.Look.RISK,
+              "Cannot be completed, awaiting sign-off. " + due.text());
+      case DONE -> new Badge(Badge.Look.RISK, state.displayText());
+      case ACCEPTED -> new Badge(Badge.Look.DONE, state.displayText());
+      case GIVEN_UP -> new Badge(Badge.Look.REST, state.displayText());
+    };
   }
 }

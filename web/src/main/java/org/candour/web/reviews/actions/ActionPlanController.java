@@ -47,6 +47,7 @@ public class ActionPlanController extends AbstractController {
         ActionPlanPage.of(
             view,
             actionService.ofCase(view.caller().user(), reference),
+            actionService.importedPlan(user(), reference),
             learningService.view(user(), reference),
             LondonTime.dayOf(now())));
   }

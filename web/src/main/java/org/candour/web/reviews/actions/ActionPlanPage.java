@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.actions.ListedAction;
+import org.candour.application.reviews.actions.WholePlan;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.engine.assessment.ActionPlan;
@@ -50,27 +53,47 @@ public record ActionPlanPage(
       List<EarlierPanel.OfRecommendation> learning) {}
 
   static ActionPlanPage of(
-      CaseView view, List<ActionView> actions, Optional<CaseLearning> learning, LocalDate today) {
+      CaseView view,
+      List<ActionView> actions,
+      Optional<PastReview> imported,
+      Optional<CaseLearning> learning,
+      LocalDate today) {
     Map<String, EarlierPanel.OfRecommendation> earlier =
         learning.map(EarlierPanel::ofRecommendations).orElse(Map.of());
     String base = url(view);
     String add = ActionView.canAddTo(view) ? base + "/add" : "";
     List<Part> parts = new ArrayList<>();
-    for (ActionPlan.Recommendation recommendation : view.assessment().plan().recommendations()) {
+    WholePlan whole = new WholePlan(view.caller(), view.assessment().plan(), actions, imported);
+    for (WholePlan.Part part : whole.parts()) {
+      String title = "Recommendation " + part.number();
+      if (part.recorded().isEmpty()) {
+        parts.add(
+            new Part(
+                title,
+                part.text(),
+                lines(part.actions(), today),
+                "",
+                List.of(new Badge(Badge.Look.REST, "Imported as history")),
+                "",
+                "",
+                List.of()));
+        continue;
+      }
+      ActionPlan.Recommendation recommendation = part.recorded().get();
       String id = recommendation.recommendation();
       parts.add(
           new Part(
-              "Recommendation " + ActionView.number(id),
-              recommendation.text().displayText()
+              title,
+              part.text()
                   + recommendation.how().map(how -> " How: " + how.displayText()).orElse(""),
-              lines(actions, Optional.of(id), today),
+              lines(part.actions(), today),
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
               List.of(status(view.assessment().plan(), recommendation)),
               reason(recommendation),
               add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
               Stream.ofNullable(earlier.get(id)).toList()));
     }
-    List<ActionLine> others = lines(actions, Optional.empty(), today);
+    List<ActionLine> others = lines(whole.otherActions(), today);
     if (!others.isEmpty()) {
       parts.add(new Part("", "", others, "", List.of(), "", "", List.of()));
     }
@@ -111,11 +134,7 @@ public record ActionPlanPage(
         + recommendation.reason().map(Value::displayText).orElse("");
   }
 
-  private static List<ActionLine> lines(
-      List<ActionView> actions, Optional<String> recommendation, LocalDate today) {
-    return actions.stream()
-        .filter(actionView -> actionView.action().recommendation().equals(recommendation))
-        .map(actionView -> ActionLine.of(actionView, today))
-        .toList();
+  private static List<ActionLine> lines(List<ListedAction> actions, LocalDate today) {
+    return actions.stream().map(action -> ActionLine.of(action, today)).toList();
   }
 }

@@ -18,7 +18,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reporting.board.BoardOverviewService;
-import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.time.LondonTime;
@@ -27,12 +26,13 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
-/** Lists actions across all cases, and as a printable report for a board. */
+/** Lists actions across all cases. */
 @Path("p/{partnership}/actions")
 @Controller
 @RequestScoped
@@ -40,7 +40,6 @@ public class ActionsController extends AbstractController {
   @Inject ActionService actionService;
   @Inject BoardOverviewService boardOverviewService;
   @Inject CaseService caseService;
-  @Inject HistoryService historyService;
   @Inject EmailAvailability email;
 
   @QueryParam("agency")
@@ -74,11 +73,10 @@ public class ActionsController extends AbstractController {
                 Page.of(caller, MenuSection.ACTIONS, "Actions")
                     .withBanner(FlashMessage.textFor(done)),
                 ActionsPage.of(
-                    actionService.list(user(), criteria, Math.max(1, page)),
+                    actionService.listWithImported(user(), criteria, Math.max(1, page)),
                     caller,
                     criteria,
                     LondonTime.dayOf(now()),
-                    historyService.countOpenActions(user()),
                     boardOverviewService.overdueActions(user()).stream().toList())));
   }
 
@@ -117,21 +115,14 @@ public class ActionsController extends AbstractController {
     return CommandOptions.now().withKey(options.key().map(key -> key + "-" + reference));
   }
 
-  /** Shows all matching actions on one page, grouped by recommendation. */
+  /** The board paper, on the overview, has replaced this page. */
   @GET
   @Path("board")
   public Response board() {
     Caller caller = caller();
-    ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
-    return PageResponses.show(
-        "actions/board.vm",
-        Page.of(caller, MenuSection.ACTIONS, "Board report")
-            .withBreadcrumbs(ActionsPage.link(caller)),
-        BoardReportPage.of(
-            actionService.listAll(caller.user(), criteria),
-            caller,
-            criteria,
-            LondonTime.dayOf(now()),
-            boardOverviewService.actionTotals(user())));
+    return PageResponses.redirectTo(
+        boardOverviewService.overdueActions(user()).isPresent()
+            ? Urls.of("p", caller.user().partnership().value(), "overview")
+            : ActionsPage.base(caller));
   }
 }

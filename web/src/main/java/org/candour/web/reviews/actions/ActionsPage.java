@@ -10,6 +10,7 @@ import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.actions.ListedAction;
 import org.candour.domain.form.Option;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
@@ -18,10 +19,8 @@ import org.candour.web.common.Urls;
 /**
  * View model of the action list across all cases.
  *
- * @param board the URL of the board report for the same filter
  * @param sheet the URL of the spreadsheet download
  * @param canRemind whether the user may send reminders for overdue actions
- * @param imported how many open imported actions are not in the list, because no one has them
  */
 public record ActionsPage(
     String action,
@@ -32,20 +31,17 @@ public record ActionsPage(
     boolean narrowed,
     List<ActionLine> rows,
     Pager pager,
-    String board,
     String sheet,
     boolean canRemind,
     List<Total> totals,
-    int imported,
     String history,
     boolean canImport) {
 
   static ActionsPage of(
-      ListRows.Page<ActionView> page,
+      ListRows.Page<ListedAction> page,
       Caller caller,
       ActionSearchCriteria criteria,
       LocalDate today,
-      int imported,
       List<Total> totals) {
     String base = base(caller);
     String query = ActionFilterParams.toQueryString(criteria);
@@ -64,12 +60,15 @@ public record ActionsPage(
         !criteria.equals(ActionSearchCriteria.open()),
         page.rows().stream().map(actionView -> ActionLine.of(actionView, today)).toList(),
         Pager.of(page, base + query + "&page="),
-        base + "/board" + ActionFilterParams.toQueryString(criteria.forABoard()),
         base + "/file" + query,
         caller.canChangeCases()
-            && page.rows().stream().anyMatch(actionView -> actionView.action().isOverdue(today)),
+            && page.rows().stream()
+                .anyMatch(
+                    row ->
+                        row instanceof ActionView live
+                            && live.action().state().isOpen()
+                            && live.action().isOverdue(today)),
         totals,
-        imported,
         Urls.of("p", caller.user().partnership().value(), "history"),
         HistoryService.canImport(caller));
   }

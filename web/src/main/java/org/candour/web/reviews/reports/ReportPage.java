@@ -9,7 +9,7 @@ import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
-import org.candour.engine.reports.ReportTask;
+import org.candour.engine.reports.SendingRule;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
@@ -96,7 +96,7 @@ public record ReportPage(
   }
 
   static String dueDate(ReportView report) {
-    return ReportTask.dueDate(report.review(), report.template())
+    return SendingRule.dueDate(report.review(), report.template())
         .map(LondonTime::format)
         .orElse("");
   }

@@ -11,7 +11,6 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
-import org.candour.engine.reports.ReportTask;
 import org.candour.engine.reports.SendingRule;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReviewUrls;
@@ -96,7 +95,7 @@ public record ReportSummary(
     String editing =
         ReportView.awaitsEditingBy(view.caller(), status) ? "Edit the report" : reading;
     boolean sentOutside =
-        status.state() == ReportStatus.State.DRAFT && ReportTask.wasSentOutside(review, template);
+        status.state() == ReportStatus.State.DRAFT && SendingRule.wasSentOutside(review, template);
     boolean attached =
         status.state() == ReportStatus.State.DRAFT && SendingRule.isMet(review, view.history());
     String draft = "Draft";

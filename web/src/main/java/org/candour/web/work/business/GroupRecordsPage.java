@@ -2,34 +2,34 @@ package org.candour.web.work.business;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.work.business.BusinessGroup;
 import org.candour.application.work.business.GroupRecords;
-import org.candour.domain.body.frequency.Frequency;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ScrutinyRules;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.Urls;
+import org.candour.web.meetings.bodies.BodyPage;
 
-/** View model of all the records of one group. */
+/** View model of a group's page. A role has no {@code meetings}. */
 public record GroupRecordsPage(
     GroupSection group,
     List<Link> related,
     List<Line> registers,
     List<Line> minutes,
-    List<Line> duties) {
+    List<GroupSection.Row> duties,
+    List<BodyPage> meetings) {
 
   /** A link, with a note below it that may be empty. */
   public record Line(String text, String href, String note) {}
 
-  static GroupRecordsPage of(GroupRecords records) {
+  static GroupRecordsPage of(GroupRecords records, Optional<BodyPage> meetings) {
     String base = OpenBusinessPage.base(records.caller());
     return new GroupRecordsPage(
-        GroupSection.of(records.work(), base, records.now(), Integer.MAX_VALUE),
+        GroupSection.of(records.work().onlyMatters(), base, records.now(), Integer.MAX_VALUE),
         related(records, base),
         records.registers().stream()
             .map(
@@ -48,24 +48,15 @@ public record GroupRecordsPage(
                         ""))
             .toList(),
         records.duties().stream()
-            .map(
-                duty ->
-                    new Line(
-                        duty.name(),
-                        base + "/duties#duty-" + duty.id(),
-                        Sentence.capitalise(
-                            duty.frequencies().stream()
-                                .map(Frequency::displayText)
-                                .collect(Collectors.joining("; ")))))
-            .toList());
+            .map(duty -> GroupSection.row(duty, records.work().group().id(), base, records.now()))
+            .toList(),
+        meetings.stream().toList());
   }
 
   private static List<Link> related(GroupRecords records, String base) {
     List<Link> links = new ArrayList<>();
     BusinessGroup group = records.work().group();
-    if (group.isBody()) {
-      links.add(Link.to("Meeting programme and attendance", base + Urls.of("bodies", group.id())));
-    }
+
     if (records.types().stream().anyMatch(type -> PeriodReportTemplate.of(type).isPresent())) {
       links.add(Link.to("Annual and highlight reports", base + "/reports"));
     }

@@ -57,21 +57,25 @@ public record GroupSection(
               + (next.starts().dayOnly() ? "" : ", " + LondonTime.formatTime(next.startsAt())),
           work.canOpenMeetings() ? base + Urls.of("meetings", next.body(), next.meeting()) : "");
     }
-    String by =
+    String what =
         work.meetBy()
-            .map(day -> day.isBefore(today) ? " now" : " by " + CaseDates.inSentence(day, today))
-            .orElse("");
+            .map(
+                day ->
+                    day.isBefore(today)
+                        ? "one now"
+                        : "every meeting due by " + CaseDates.inSentence(day, today))
+            .orElse("one");
     return work.canBook()
-        ? Link.to("Book one" + by, base + "/meetings/call?body=" + Urls.encode(work.group().id()))
+        ? Link.to("Book " + what, base + "/meetings/call?body=" + Urls.encode(work.group().id()))
         : Link.to("", "");
   }
 
-  private static Row row(OpenItem item, String group, String base, Instant now) {
+  static Row row(OpenItem item, String group, String base, Instant now) {
     String path =
         switch (item.kind()) {
           case MATTER, REPORT -> Urls.of("cases", item.id());
-          case PASSED_ITEM -> Urls.of("bodies", group) + "#item-" + Urls.encode(item.id());
-          case RECURRING_TASK -> "/duties#duty-" + item.id();
+          case PASSED_ITEM -> Urls.of("groups", group) + "#item-" + Urls.encode(item.id());
+          case RECURRING_TASK -> Urls.of("duties", item.id());
         };
     return new Row(
         item.title(),
@@ -92,6 +96,10 @@ public record GroupSection(
                             .filter(days -> days > 0)
                             .map(days -> Plural.count(days, "working day")),
                         now))
+            .or(
+                () ->
+                    Optional.of(DueLabel.NOTHING_DUE)
+                        .filter(label -> item.kind() == OpenItem.Kind.RECURRING_TASK))
             .stream()
             .toList());
   }

@@ -2,14 +2,11 @@ package org.candour.web.work.worklist;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.figures.Total;
-import org.candour.application.work.home.HomeView;
-import org.candour.domain.rule.Sentence;
+import org.candour.application.work.home.HomeToday;
+import org.candour.application.work.home.TaskCounts;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.common.ContactCard;
@@ -21,29 +18,22 @@ import org.candour.web.common.Urls;
  * View model for the home page of every role. A list of at most one item holds an optional part.
  *
  * @param base the URL of the partnership
- * @param attention approvals, requests and failures that need the user's attention
- * @param recentRecords records of meetings that the user may check, but need not
+ * @param elsewhere their tasks in other partnerships, if they have any
  * @param firstSteps advice for someone who has just joined; otherwise empty
  */
 public record HomePage(
     PrimaryRole role,
     String base,
-    String heading,
+    String date,
     HomeSummary summary,
-    List<Link> attention,
-    List<Link> recentRecords,
     List<FirstStep> firstSteps,
-    ReviewTable reviews,
+    List<ReviewTable> reviews,
     Tasks tasks,
-    MonthCalendar calendar,
-    OverdueActions overdueActions,
+    List<Elsewhere> elsewhere,
     Meetings meetings,
-    List<Timeliness> timeliness,
-    List<Total> totals,
     List<ContactCard> contact,
     List<Link> more) {
   private static final int MAX_LATER_MEETINGS = 4;
-  private static final int MAX_AGENCIES = 6;
 
   /** A piece of advice: a link, and the rest of the sentence. */
   public record FirstStep(String text, String href, String rest) {}
@@ -57,52 +47,43 @@ public record HomePage(
   /** A meeting in a list. */
   public record LaterMeeting(String body, String href, String when) {}
 
-  /**
-   * The chart of overdue actions.
-   *
-   * @param others how many further agencies have overdue actions
-   */
-  public record OverdueActions(String heading, String definition, List<Bar> bars, int others) {}
+  /** Such as "4 tasks in 2 other partnerships", and how many of them are overdue. */
+  public record Elsewhere(String text, long overdue) {
+    static Elsewhere of(List<TaskCounts> others) {
+      return new Elsewhere(
+          TaskCounts.describe(
+                  others.stream().mapToLong(TaskCounts::total).sum(),
+                  others.stream().anyMatch(TaskCounts::more))
+              + " in "
+              + Counts.of(others.size(), "other partnership"),
+          others.stream().mapToLong(TaskCounts::overdue).sum());
+    }
+  }
 
-  /** One agency's overdue actions, with the bar's width as a percentage of the longest. */
-  public record Bar(String agency, String href, int count, int percent) {}
-
-  /** How many reviews were on time this year. */
-  public record Timeliness(String finding, String basis, int percent) {}
-
-  static HomePage of(HomeView view, List<Link> attention) {
+  static HomePage of(HomeToday view, List<TaskCounts> elsewhere) {
     Caller caller = view.caller();
     String base = Urls.of("p", caller.user().partnership().value());
     LocalDate today = LondonTime.dayOf(view.now());
     return new HomePage(
         caller.role(),
         base,
-        caller.role() == PrimaryRole.AGENCY_CONTACT
-            ? "Your requests"
-            : CaseDates.full(today, today),
-        HomeSummary.of(view, attention.size()),
-        attention,
-        AttentionLinks.meetingRecords(caller, view.pending(), false),
+        CaseDates.full(today, today),
+        HomeSummary.of(view),
         view.newcomer() ? firstSteps(caller, base) : List.of(),
-        ReviewTable.of(view),
+        view.late().isPresent() ? List.of(ReviewTable.of(view)) : List.of(),
         tasks(view, base),
-        MonthCalendar.of(view),
-        overdueActions(view.overdueActions(), base),
+        elsewhere.isEmpty() ? List.of() : List.of(Elsewhere.of(elsewhere)),
         meetings(view),
-        view.timeliness().map(HomePage::timeliness).stream().toList(),
-        view.totals(),
         ContactCard.of(view.contact()),
         caller.role() == PrimaryRole.BUSINESS_UNIT
             ? List.of()
             : PartnershipLinks.outsideMenu(caller));
   }
 
-  private static Tasks tasks(HomeView view, String base) {
-    Caller caller = view.caller();
+  private static Tasks tasks(HomeToday view, String base) {
     List<TaskLine> tasks =
-        Stream.concat(
-                view.tasks().dated().stream().map(row -> TaskLine.of(row, caller, view.now())),
-                view.tasks().undated().stream().map(task -> TaskLine.of(task, caller, view.now())))
+        view.tasks().rows().stream()
+            .map(task -> TaskLine.of(task, view.caller(), view.now()))
             .toList();
     boolean more = view.tasks().total() > tasks.size() && !view.tasks().more();
     String text = more ? "All " + Counts.of(view.tasks().total(), "task") : "All tasks";
@@ -110,7 +91,7 @@ public record HomePage(
         tasks, Link.to(text, base + "/work" + WorkPage.query(true, ListRows.WorkFilter.Due.ALL)));
   }
 
-  private static Meetings meetings(HomeView view) {
+  private static Meetings meetings(HomeToday view) {
     List<LaterMeeting> later =
         view.meetings().stream()
             .skip(1)
@@ -128,8 +109,7 @@ public record HomePage(
 
   String template() {
     return switch (role) {
-      case BUSINESS_UNIT, SCRUTINEER -> "worklist/manager.vm";
-      case CHAIR, MEMBER -> "worklist/member.vm";
+      case BUSINESS_UNIT, SCRUTINEER, CHAIR, MEMBER -> "worklist/home.vm";
       case AGENCY_CONTACT -> "worklist/requests.vm";
       case REVIEWER -> "worklist/reviewer.vm";
     };
@@ -141,14 +121,6 @@ public record HomePage(
       case REVIEWER -> "Your reviews";
       case BUSINESS_UNIT, SCRUTINEER, CHAIR, MEMBER -> "Home";
     };
-  }
-
-  public boolean isChair() {
-    return role == PrimaryRole.CHAIR;
-  }
-
-  public boolean isBusinessUnit() {
-    return role == PrimaryRole.BUSINESS_UNIT;
   }
 
   private static List<FirstStep> firstSteps(Caller caller, String base) {
@@ -186,33 +158,5 @@ public record HomePage(
                   " and accept or send apologies."));
       case AGENCY_CONTACT, REVIEWER -> List.of();
     };
-  }
-
-  private static OverdueActions overdueActions(List<HomeView.AgencyCount> counts, String base) {
-    int total = counts.stream().mapToInt(HomeView.AgencyCount::count).sum();
-    return new OverdueActions(
-        total == 0 ? "No overdue actions" : Sentence.capitalise(Counts.of(total, "overdue action")),
-        Measure.ACTIONS_OVERDUE.definition(),
-        counts.stream()
-            .limit(MAX_AGENCIES)
-            .map(
-                count ->
-                    new Bar(
-                        count.name(),
-                        base + "/actions?which=overdue&agency=" + Urls.encode(count.agency()),
-                        count.count(),
-                        Math.max(1, 100 * count.count() / counts.get(0).count())))
-            .toList(),
-        Math.max(0, counts.size() - MAX_AGENCIES));
-  }
-
-  private static Timeliness timeliness(HomeView.Timeliness figures) {
-    return new Timeliness(
-        figures.onTime()
-            + " of "
-            + Counts.of(figures.total(), "referral")
-            + " considered on time this reporting year",
-        Measure.ON_TIME.definition(),
-        100 * figures.onTime() / figures.total());
   }
 }

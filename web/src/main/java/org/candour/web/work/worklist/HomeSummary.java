@@ -1,46 +1,52 @@
 package org.candour.web.work.worklist;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
-import org.candour.application.common.request.ListRows;
-import org.candour.application.work.home.HomeView;
-import org.candour.application.work.home.LiveReviews;
+import java.util.Comparator;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.work.home.HomeToday;
+import org.candour.application.work.home.TaskCounts;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.ClockSnapshot;
 import org.candour.web.cases.CaseDates;
 
 /**
  * The sentences at the top of the home page.
  *
  * @param headline what matters most today
- * @param detail anything else that is late; may be empty
+ * @param detail what follows from it; may be empty
+ * @param anyLate whether the list of late work has anything in it
  */
-public record HomeSummary(String headline, String detail) {
-
-  static HomeSummary of(HomeView view, int attention) {
-    return switch (view.caller().role()) {
-      case BUSINESS_UNIT, SCRUTINEER -> new HomeSummary(nextLimit(view), lateness(view.reviews()));
-      case CHAIR, MEMBER, AGENCY_CONTACT, REVIEWER -> personal(view, attention);
-    };
+public record HomeSummary(String headline, String detail, boolean anyLate) {
+  static HomeSummary of(HomeToday view) {
+    return view.late().map(late -> partnership(late, view)).orElseGet(() -> personal(view));
   }
 
-  private static String nextLimit(HomeView view) {
-    LiveReviews reviews = view.reviews();
-    if (reviews.limits().isEmpty()) {
-      return reviews.total() == 0
-          ? "There are no live referrals or reviews."
-          : "No review reaches its time limit in the month ahead.";
-    }
-    LiveReviews.TimeLimit next = reviews.limits().get(0);
-    String when = relativeDay(next.day(), LondonTime.dayOf(view.now()));
-    return MonthCalendar.name(next.subject(), next.reference(), view)
-        + ": "
-        + Sentence.uncapitalise(next.caption())
-        + " "
-        + when
-        + ".";
+  private static HomeSummary partnership(LateCounts late, HomeToday view) {
+    boolean overdue = late.count(LateItem.Standing.OVERDUE) > 0;
+    return new HomeSummary(
+        late.headline(),
+        TaskLine.join(" ", overdue ? "" : nextLimit(view), late.remainder()),
+        overdue || !late.remainder().isEmpty());
+  }
+
+  private static String nextLimit(HomeToday view) {
+    return view.reviews().rows().stream()
+        .filter(review -> review.clock().filter(reading -> !reading.passed()).isPresent())
+        .min(Comparator.comparing(review -> review.clock().orElseThrow().clock().dueBefore()))
+        .map(
+            review -> {
+              ClockSnapshot clock = review.clock().orElseThrow().clock();
+              return TaskLine.about(review.subject(), review.reference(), view.caller())
+                  + ": "
+                  + Sentence.uncapitalise(clock.caption())
+                  + " "
+                  + relativeDay(clock.due(), LondonTime.dayOf(view.now()))
+                  + ".";
+            })
+        .orElse("");
   }
 
   private static String relativeDay(LocalDate day, LocalDate today) {
@@ -50,48 +56,21 @@ public record HomeSummary(String headline, String detail) {
     return day.equals(today.plusDays(1)) ? "tomorrow" : "on " + CaseDates.full(day, today);
   }
 
-  private static String lateness(LiveReviews reviews) {
-    List<String> parts = new ArrayList<>();
-    if (reviews.overdueReturns() > 0) {
-      parts.add(
-          Counts.of(reviews.overdueReturns(), LiveReviews.ALERT_CAP, "agency return")
-              + Plural.choose(reviews.overdueReturns(), " is overdue", " are overdue"));
-    }
-    if (reviews.pastLimit() > 0) {
-      parts.add(
-          Counts.of(reviews.pastLimit(), LiveReviews.ALERT_CAP, "review")
-              + Plural.choose(
-                  reviews.pastLimit(), " is past its time limit", " are past their time limits"));
-    }
-    return parts.isEmpty() ? "" : Sentence.capitalise(Sentence.and(parts)) + ".";
-  }
-
-  private static HomeSummary personal(HomeView view, int attention) {
+  private static HomeSummary personal(HomeToday view) {
     long tasks = view.tasks().total();
-    String meeting =
+    boolean overdue = view.tasks().rows().stream().anyMatch(task -> task.timing().overdue());
+    return new HomeSummary(
+        "You have "
+            + TaskCounts.describe(tasks, view.tasks().more())
+            + (overdue
+                ? Plural.choose(tasks, ", which is overdue", ", including overdue work")
+                : ""),
         view.nextMeeting()
             .filter(next -> !next.meeting().startsAt().start().isBefore(view.now()))
             .map(
                 next ->
                     "Your next meeting is on " + MeetingCard.when(next.meeting(), view.now()) + ".")
-            .orElse("");
-    if (tasks == 0) {
-      return new HomeSummary(
-          attention == 0
-              ? "You have no tasks."
-              : Sentence.capitalise(Counts.of(attention, "item"))
-                  + Plural.choose(attention, " needs", " need")
-                  + " your attention.",
-          meeting);
-    }
-    boolean overdue = view.tasks().dated().stream().anyMatch(ListRows.WorkRow::overdue);
-    return new HomeSummary(
-        "You have "
-            + (view.tasks().more() ? "at least " : "")
-            + Counts.of(tasks, "task")
-            + (overdue
-                ? Plural.choose(tasks, ", which is overdue.", ", including overdue work.")
-                : "."),
-        meeting);
+            .orElse(""),
+        false);
   }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.home.HomeView;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -28,7 +29,7 @@ public record MeetingCard(
     String reply,
     List<Link> declarations) {
 
-  static MeetingCard of(HomeView.NextMeeting next, HomeView view) {
+  static MeetingCard of(HomeView.NextMeeting next, HomeToday view) {
     ListRows.MeetingRow meeting = next.meeting();
     String href = url(meeting, view.caller());
     return new MeetingCard(

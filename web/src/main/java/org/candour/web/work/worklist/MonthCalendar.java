@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
-import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
+import org.candour.application.work.home.MonthAhead;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
@@ -56,7 +56,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
     return weeks.stream().flatMap(List::stream).allMatch(day -> day.events().isEmpty());
   }
 
-  static MonthCalendar of(HomeView view) {
+  static MonthCalendar of(MonthAhead view) {
     LocalDate today = LondonTime.dayOf(view.now());
     Map<LocalDate, List<Event>> events =
         Stream.of(limits(view), meetings(view), returnsDue(view))
@@ -109,7 +109,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
         Math.max(0, events.size() - EVENTS_PER_DAY));
   }
 
-  private static Stream<Event> limits(HomeView view) {
+  private static Stream<Event> limits(MonthAhead view) {
     return view.reviews().limits().stream()
         .map(
             limit ->
@@ -121,7 +121,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
                     true));
   }
 
-  private static Stream<Event> returnsDue(HomeView view) {
+  private static Stream<Event> returnsDue(MonthAhead view) {
     return view.reviews().rows().stream()
         .flatMap(
             review ->
@@ -136,7 +136,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
                                 false)));
   }
 
-  private static Stream<Event> meetings(HomeView view) {
+  private static Stream<Event> meetings(MonthAhead view) {
     return view.meetings().stream()
         .map(
             meeting ->
@@ -152,7 +152,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
   }
 
   /** Names the case if it is the only one on the agenda and is in the table of reviews. */
-  private static String agenda(ListRows.MeetingRow meeting, HomeView view) {
+  private static String agenda(ListRows.MeetingRow meeting, MonthAhead view) {
     return view.reviews().rows().stream()
         .filter(review -> meeting.items() == 1)
         .filter(
@@ -169,7 +169,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
         .orElse(meeting.items() == 0 ? "" : Counts.of(meeting.items(), "case"));
   }
 
-  static String name(String subject, String reference, HomeView view) {
+  private static String name(String subject, String reference, MonthAhead view) {
     return view.caller().canSeeNamesInLists() && !subject.isEmpty() ? subject : reference;
   }
 }

@@ -2,12 +2,10 @@ package org.candour.web.work.worklist;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.admin.LostPeriod;
 import org.candour.application.work.home.RestoreTaskService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
 /** View model of the task that follows a restore. */
@@ -15,11 +13,6 @@ public record RestoreTaskPage(
     String action, String period, boolean logComplete, List<Group> groups) {
   /** The references that need the same work. */
   public record Group(String heading, String advice, List<String> references) {}
-
-  static Link link(Caller caller, LostPeriod period) {
-    return Link.to(
-        "Repeat the work lost " + describe(period), url(caller.user().partnership(), period));
-  }
 
   static RestoreTaskPage of(PartnershipId partnership, RestoreTaskService.RestoreTask task) {
     List<Group> groups = new ArrayList<>();

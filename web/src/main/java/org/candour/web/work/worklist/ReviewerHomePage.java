@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.reviews.commission.AssignedReview;
-import org.candour.application.work.home.HomeView;
+import org.candour.application.work.home.HomeToday;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.DueLabel;
@@ -20,11 +20,11 @@ public record ReviewerHomePage(HomePage home, List<Card> reviews) {
   public record Card(
       String type, String reference, String href, List<String> waiting, List<DueLabel> due) {}
 
-  static ReviewerHomePage of(HomePage home, HomeView view, List<AssignedReview> reviews) {
+  static ReviewerHomePage of(HomePage home, HomeToday view, List<AssignedReview> reviews) {
     return new ReviewerHomePage(home, reviews.stream().map(review -> card(review, view)).toList());
   }
 
-  private static Card card(AssignedReview review, HomeView view) {
+  private static Card card(AssignedReview review, HomeToday view) {
     List<String> waiting = new ArrayList<>();
     if (review.mustDeclare()) {
       waiting.add("Make your declarations to read the papers.");

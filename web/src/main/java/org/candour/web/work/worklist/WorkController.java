@@ -14,9 +14,10 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.work.home.HomeService;
-import org.candour.application.work.home.HomeView;
+import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.worklist.ListService;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -34,7 +35,7 @@ public class WorkController extends AbstractController {
   @Inject HomeService homeService;
   @Inject CommissionService commissionService;
   @Inject ListService listService;
-  @Inject AttentionLinks attention;
+  @Inject EmailAvailability email;
   @Inject PageClock clock;
 
   @GET
@@ -53,11 +54,8 @@ public class WorkController extends AbstractController {
   }
 
   private Response home(TenantUser user, String done) {
-    HomeService.WithAttention home =
-        homeService.viewWithAttention(user).orElseThrow(NotFoundException::new);
-    HomeView view = home.view();
-    HomePage page =
-        HomePage.of(view, attention.all(view.caller(), view.pending(), home.attention()));
+    HomeToday view = homeService.today(user, email.hasServer()).orElseThrow(NotFoundException::new);
+    HomePage page = HomePage.of(view, homeService.elsewhere(user, email.hasServer()));
     Page frame =
         Page.of(view.caller(), MenuSection.WORK, page.title())
             .withBanner(FlashMessage.textFor(done));
@@ -70,17 +68,30 @@ public class WorkController extends AbstractController {
   }
 
   private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {
-    ListRows.Tasks work = listService.work(caller.user(), filter, page);
-    boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
     Page frame = Page.of(caller, MenuSection.WORK, "Tasks");
     return PageResponses.show(
         "worklist/work.vm",
         frame.withBreadcrumbs(Link.to("Home", frame.home())),
-        WorkPage.of(
-            work,
-            withUndated ? listService.undatedTasks(caller.user(), filter.mine()) : List.of(),
-            caller,
-            filter,
-            clock.instant()));
+        filter.mine() ? own(caller, filter.due(), page) : everyones(caller, filter, page));
+  }
+
+  private WorkPage own(Caller caller, ListRows.WorkFilter.Due due, int page) {
+    return WorkPage.own(
+        homeService
+            .tasks(caller.user(), due, page, email.hasServer())
+            .orElseThrow(NotFoundException::new),
+        caller,
+        due,
+        clock.instant());
+  }
+
+  private WorkPage everyones(Caller caller, ListRows.WorkFilter filter, int page) {
+    boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
+    return WorkPage.everyones(
+        listService.work(caller.user(), filter, page),
+        withUndated ? listService.undatedTasks(caller.user(), false) : List.of(),
+        caller,
+        filter.due(),
+        clock.instant());
   }
 }

@@ -7,6 +7,8 @@ import java.util.Set;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.ListRows.WorkFilter.Due;
+import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.ListedTask;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Badge;
@@ -19,6 +21,8 @@ import org.candour.web.common.Urls;
  *
  * @param owners the tabs for the user's own tasks and everyone's
  * @param periods the filters on the due date, with their counts
+ * @param rows everyone's deadlines
+ * @param lines the user's own tasks, or else everyone's that have no due date
  * @param moreUndated whether there may be undated tasks beyond those listed
  * @param spreadsheet the URL of the export
  */
@@ -27,7 +31,7 @@ public record WorkPage(
     List<Link> periods,
     List<Row> rows,
     Pager pager,
-    List<TaskLine> undated,
+    List<TaskLine> lines,
     boolean moreUndated,
     String spreadsheet) {
 
@@ -51,34 +55,64 @@ public record WorkPage(
     return owners.get(0).active();
   }
 
-  static WorkPage of(
-      ListRows.Tasks work,
-      List<ListRows.OpenTask> undated,
-      Caller caller,
-      ListRows.WorkFilter filter,
-      Instant now) {
-    String base = Urls.of("p", caller.user().partnership().value());
-    String list = base + "/work";
-    boolean mine = filter.mine();
+  static WorkPage own(HomeService.OwnTasks tasks, Caller caller, Due due, Instant now) {
+    Links links = new Links(caller, true, due);
     return new WorkPage(
-        List.of(
-            new Link("Your tasks", list + query(true, filter.due()), mine),
-            new Link("Everyone’s deadlines", list + query(false, filter.due()), !mine)),
-        List.of(
-            new Link("All", list + query(mine, Due.ALL), filter.due() == Due.ALL),
-            new Link(
-                "Overdue (" + Counts.capped(work.overdue(), ListRows.COUNT_CAP) + ")",
-                list + query(mine, Due.OVERDUE),
-                filter.due() == Due.OVERDUE),
-            new Link(
-                "Due this week (" + Counts.capped(work.dueThisWeek(), ListRows.COUNT_CAP) + ")",
-                list + query(mine, Due.WEEK),
-                filter.due() == Due.WEEK)),
+        links.owners(),
+        links.periods(tasks.counts().overdue(), tasks.counts().dueThisWeek()),
+        List.of(),
+        links.pager(tasks.page()),
+        tasks.page().rows().stream().map(task -> TaskLine.of(task, caller, now)).toList(),
+        false,
+        links.spreadsheet());
+  }
+
+  static WorkPage everyones(
+      ListRows.Tasks work, List<ListRows.OpenTask> undated, Caller caller, Due due, Instant now) {
+    Links links = new Links(caller, false, due);
+    return new WorkPage(
+        links.owners(),
+        links.periods(work.overdue(), work.dueThisWeek()),
         oncePerTask(work.due().rows().stream().map(row -> row(row, caller, now)).toList()),
-        Pager.of(work.due(), list + query(mine, filter.due()) + "&page="),
-        undated.stream().map(task -> TaskLine.of(task, caller, now)).toList(),
+        links.pager(work.due()),
+        undated.stream()
+            .map(task -> TaskLine.of(ListedTask.of(task, caller), caller, now))
+            .toList(),
         undated.size() == ListService.MAX_UNDATED,
-        base + "/spreadsheets/deadlines" + query(mine, filter.due()));
+        links.spreadsheet());
+  }
+
+  /** The links around the list that is being shown. */
+  private record Links(Caller caller, boolean mine, Due due) {
+    List<Link> owners() {
+      return List.of(link("Your tasks", true, due), link("Everyone’s deadlines", false, due));
+    }
+
+    List<Link> periods(long overdue, long thisWeek) {
+      return List.of(
+          link("All", mine, Due.ALL),
+          link("Overdue (" + Counts.capped(overdue, ListRows.COUNT_CAP) + ")", mine, Due.OVERDUE),
+          link(
+              "Due this week (" + Counts.capped(thisWeek, ListRows.COUNT_CAP) + ")",
+              mine,
+              Due.WEEK));
+    }
+
+    Pager pager(ListRows.Page<?> page) {
+      return Pager.of(page, base() + "/work" + query(mine, due) + "&page=");
+    }
+
+    String spreadsheet() {
+      return base() + "/spreadsheets/deadlines" + query(mine, due);
+    }
+
+    private Link link(String text, boolean own, Due period) {
+      return new Link(text, base() + "/work" + query(own, period), own == mine && period == due);
+    }
+
+    private String base() {
+      return Urls.of("p", caller.user().partnership().value());
+    }
   }
 
   /** A step can have several time limits. The rows are in date order, so the earliest is kept. */
@@ -94,11 +128,11 @@ public record WorkPage(
   }
 
   private static Row row(ListRows.WorkRow row, Caller caller, Instant now) {
-    TaskLine line = TaskLine.of(row, caller, now);
+    ListedTask task = ListedTask.of(row, caller);
     return new Row(
-        line.name(),
-        line.href(),
-        line.about(),
+        task.name(),
+        TaskLine.href(task, caller),
+        TaskLine.join(", ", task.about(), task.reference()),
         row.status()
             .map(text -> new Badge(row.overdue() ? Badge.Look.OVER : Badge.Look.RISK, text))
             .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now)),

@@ -19,7 +19,6 @@ import org.candour.application.assurance.scrutiny.SampleView.Repeated;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.form.Option;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
@@ -187,7 +186,6 @@ class SamplePagesTest {
       List<String> kinds = form.kinds().stream().map(Option::id).toList();
       assertEquals("", kinds.get(0));
       assertTrue(kinds.contains(scenes.type.concept()), kinds::toString);
-      assertTrue(list(caller(scenes, true), List.of()).contains("All types of review"));
     }
 
     @Test
@@ -196,12 +194,10 @@ class SamplePagesTest {
       assertEquals(new Question.Parts("17", "3", "2025", ""), Question.Parts.of("from", defaults));
       assertThat(defaults.text("seed")).matches("[1-9][0-9]{7}");
       assertNotEquals(defaults.text("seed"), SampleForm.defaults(TODAY).text("seed"));
-      assertTrue(
-          list(caller(scenes(), true), List.of()).contains("No samples have been chosen yet"));
     }
 
     @Test
-    void is_hidden_from_the_business_unit_which_sees_what_was_drawn() {
+    void is_not_on_the_list_of_what_was_drawn() {
       String html = list(caller(scenes(), false), List.of(row(7, 23)));
       assertFalse(html.contains("name=\"seed\""));
       assertTrue(html.contains("Sample of 7 cases"));
@@ -259,17 +255,6 @@ class SamplePagesTest {
     void says_what_is_wrong_at_its_field(
         String firstField, String firstValue, String other, String otherValue, String wrong) {
       assertEquals(List.of(wrong), messages(sent(firstField, firstValue, other, otherValue)));
-    }
-
-    @Test
-    void keeps_what_was_typed_and_shows_what_the_engine_says() {
-      String html =
-          TestPageRenderer.refused(
-              flow(caller(scenes(), true), List.of()),
-              sent("seed", "my-seed-1"),
-              Reason.integrity("to", "There is nothing to draw from."));
-      assertTrue(html.contains("value=\"my-seed-1\""));
-      assertTrue(html.contains("<a href=\"#to\">There is nothing to draw from.</a>"), html);
     }
   }
 

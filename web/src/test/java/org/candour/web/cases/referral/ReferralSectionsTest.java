@@ -248,6 +248,18 @@ class ReferralSectionsTest {
         .containsExactly("adult-rapid-review");
     assertThat(ReferralTopic.offered(List.of(fixture("case-referral").type)))
         .containsExactly(ReferralTopic.CHILD);
+    Stream.concat(
+            CasePageFixture.all().map(each -> each.framework),
+            new YamlPolicyTexts().templates().stream().map(PolicyTemplate::framework))
+        .filter(policy -> !policy.partnership().equals(BundledFrameworks.example()))
+        .forEach(
+            policy ->
+                assertThat(
+                        ReferralTopic.offered(
+                            new PublicReferralRules(policy)
+                                .types(LondonTime.dayOf(CasePageFixture.NOW))))
+                    .as(policy.name())
+                    .isNotEmpty());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.web.cases.steps;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.form.Field;
+import org.candour.domain.framework.FactUse;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -98,5 +100,21 @@ class FactsFormTest {
     String address = CaseHeader.url(view.caller(), view.reference()) + "/facts";
     String refilled = FormRefillFixture.page(page, address, Map.of("shown", List.of("born:then")));
     assertTrue(refilled.contains("value=\"born:then\""), refilled);
+  }
+
+  @Test
+  void asks_only_the_questions_of_its_own_review_but_loses_no_other_answer() {
+    CaseView view = CasePageFixture.withStep("dudley", "template-to-panel").view();
+
+    assertThat(page(view)).as("this fixture has answered every fact").contains("fact-course-name");
+    assertThat(
+            FactUse.foreignTo(
+                view.framework().pathway("safeguarding-adult-review").stream().toList(),
+                view.framework()))
+        .contains("audit-questions", "child-name", "died")
+        .doesNotContain("adult-died", "nominee-tells-family");
+    assertThat(
+            form(view, TestPageRenderer.formData("fact-course-name", "Neglect")).command().facts())
+        .containsOnlyKeys("course-name");
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.web.cases.steps;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.messaging.mail.NoticeView;
 import org.candour.application.messaging.mail.NoticeView.Person;
 import org.candour.application.messaging.mail.NoticeView.Sending;
@@ -111,5 +113,32 @@ class NoticePanelTest {
     assertTrue(told.indexOf(OTHERS) < told.indexOf("Ben Ford"), told);
     assertTrue(told.contains("Record it yourself"), told);
     assertFalse(told.contains("Send the notice"), told);
+  }
+
+  @Test
+  void among_several_starts_as_an_email_and_never_as_told() {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    String step = view.assessment().reviews().get(0).steps().get(0).step().id();
+    List<NoticeView> notices =
+        List.of(
+            new NoticeView(
+                "review-1",
+                step,
+                "Told",
+                "There is an outcome.",
+                List.of(ANN),
+                List.of(BEN),
+                List.of(),
+                false,
+                Optional.empty(),
+                Optional.empty()));
+    StepForm.Target target = new StepForm.Target("review-1", step, "notices");
+    NoticesForm form = new NoticesForm(view, target, notices, true);
+    assertThat(TestPageRenderer.html(form.flow().show(form.initialData())))
+        .contains("Email Ann Field", "You need to tell Ben Ford yourself.");
+    assertThat(form.command(form.initialData()).emailed()).containsExactly(step);
+    NoticesForm withoutEmail = new NoticesForm(view, target, notices, false);
+    assertThat(withoutEmail.command(withoutEmail.initialData()))
+        .isEqualTo(new ProgressCommand.SendNotices("review-1", List.of(), List.of()));
   }
 }

@@ -75,6 +75,17 @@ class StepFormTest {
   }
 
   @Test
+  void shows_the_referral_until_the_review_has_an_outcome() {
+    CaseView view = CasePageFixture.withStep("stockport", "chair-decision").advance().view();
+    Offer offer =
+        view.assessment().reviews().get(0).offers().stream()
+            .filter(each -> each.act() == Offer.Act.DECIDE)
+            .findFirst()
+            .orElseThrow();
+    assertTrue(render(view, offer).contains("What was referred"));
+  }
+
+  @Test
   void shows_the_policys_guidance() {
     CaseView view = CasePageFixture.withStep("kent", "rationale-shared").view();
     Offer offer =
@@ -257,5 +268,28 @@ class StepFormTest {
             Optional.empty());
     return !(Engine.validate(scenes.caseFile(), proposal) instanceof Ruling.Refused refused
         && refused.reasons().stream().anyMatch(reason -> reason.message().contains("can do this")));
+  }
+
+  @Test
+  void has_the_outcome_and_its_questions_on_one_page_and_requires_only_those_that_apply() {
+    CaseView view = CasePageFixture.withStep("mk-together", "national-panel-outcome").view();
+    Offer offer =
+        view.assessment().reviews().get(0).offers().stream()
+            .filter(each -> each.step().equals("threshold-agreement") && each.act() == Offer.Act.DO)
+            .findFirst()
+            .orElseThrow();
+    FormData meeting = TestPageRenderer.formData("option", "strategy-meeting");
+    FormData panel = TestPageRenderer.formData("option", "panel");
+
+    assertThat(render(view, offer))
+        .containsSubsequence(
+            "strategy-meeting",
+            "app-not-for-1 app-not-for-3",
+            "answer-panel-members",
+            "happened-day");
+    assertThat(FlowErrors.of(flow(view, offer, meeting), meeting)).isEmpty();
+    assertThat(FlowErrors.of(flow(view, offer, panel), panel))
+        .extracting(FieldError::control)
+        .containsExactly("answer-panel-members");
   }
 }

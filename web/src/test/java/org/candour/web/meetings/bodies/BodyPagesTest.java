@@ -46,8 +46,12 @@ import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.DueLabel;
+import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.work.business.GroupRecordsPage;
+import org.candour.web.work.business.GroupSection;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -167,14 +171,27 @@ class BodyPagesTest {
 
   private String page(PersonId by) {
     return TestPageRenderer.page(
-        "meetings/bodies/body.vm",
-        BodyPage.layout(caller(by), "Board"),
-        BodyPage.of(
-            view(by),
-            new UpcomingBusiness(caller(by), framework.bodies().get("board"), List.of(), false),
+        "business/records.vm",
+        StandingDutyController.subpage(caller(by), "Board"),
+        new GroupRecordsPage(
+            new GroupSection("Board", "", Link.to("", ""), "", List.of(), 0),
             List.of(),
-            true,
-            NOW));
+            List.of(),
+            List.of(),
+            List.of(new GroupSection.Row("Audit", "/audit", "", "", List.of(DueLabel.NOTHING_DUE))),
+            List.of(
+                BodyPage.of(
+                    view(by),
+                    new UpcomingBusiness(
+                        caller(by), framework.bodies().get("board"), List.of(), false),
+                    List.of(),
+                    true,
+                    NOW))));
+  }
+
+  private String dutyPage(PersonId by) {
+    return TestPageRenderer.html(
+        StandingDutyController.completionFlow(caller(by), view(by), "audit", "").show());
   }
 
   @Test
@@ -208,21 +225,21 @@ class BodyPagesTest {
 
   @Test
   void offer_to_record_a_duty_only_to_its_owner() {
-    assertTrue(page(SCRUTINEER).contains("/duties/audit\""));
-    assertFalse(page(MANAGER).contains("/duties/audit\""));
+    assertTrue(dutyPage(SCRUTINEER).contains("/duties/audit\""));
+    assertFalse(dutyPage(MANAGER).contains("/duties/audit\""));
     assertThat(
             TestPageRenderer.refused(
-                StandingDutyController.completionFlow(caller(MANAGER), view(MANAGER), "audit"),
+                StandingDutyController.completionFlow(caller(MANAGER), view(MANAGER), "audit", ""),
                 TestPageRenderer.formData("note", "See the minutes.")))
         .contains("You cannot record this task. Ask the Examiner.")
         .doesNotContain("<textarea");
-    assertTrue(page(SCRUTINEER).contains("Overdue by 44 days"), page(SCRUTINEER));
+    assertTrue(dutyPage(SCRUTINEER).contains("It was due by 1 March 2026"), dutyPage(SCRUTINEER));
   }
 
   @Test
   void show_a_completed_duty_with_its_outcome_and_let_it_be_withdrawn() {
     assertTrue(submit(SCRUTINEER, done()) instanceof Ruling.Admitted);
-    String page = page(SCRUTINEER);
+    String page = dutyPage(SCRUTINEER);
 
     assertTrue(page.contains("Done outside Candour, and recorded by Sam Rao"), page);
     assertTrue(page.contains("Twelve of &lt;them&gt;."), page);
@@ -231,23 +248,11 @@ class BodyPagesTest {
   }
 
   @Test
-  void list_the_duties_by_body() {
-    String html =
-        TestPageRenderer.page(
-            "meetings/bodies/duties.vm",
-            BodyPage.layout(caller(SCRUTINEER), "Standing duties"),
-            DutiesPage.of(List.of(view(SCRUTINEER)), caller(SCRUTINEER), NOW));
-
-    assertTrue(html.contains("/bodies/board\""), html);
-    assertTrue(html.contains("id=\"duty-audit\""), html);
-  }
-
-  @Test
   void ask_what_came_of_it_and_keep_what_was_typed_when_it_is_refused() {
     submit(SCRUTINEER, done());
     FormData typed = TestPageRenderer.formData("note", "Twelve & more.");
     FormFlow flow =
-        StandingDutyController.completionFlow(caller(SCRUTINEER), view(SCRUTINEER), "audit");
+        StandingDutyController.completionFlow(caller(SCRUTINEER), view(SCRUTINEER), "audit", "");
     List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, done())).reasons();
     String html = TestPageRenderer.refused(flow, typed, reasons.toArray(Reason[]::new));
 
@@ -263,14 +268,11 @@ class BodyPagesTest {
     submit(SCRUTINEER, done());
     DutyPanel panel =
         DutyPanel.of(
-            framework.duties().values().iterator().next(),
-            view(SCRUTINEER),
-            caller(SCRUTINEER),
-            NOW);
+            framework.duties().values().iterator().next(), view(SCRUTINEER), caller(SCRUTINEER));
     String html =
         TestPageRenderer.page(
             "meetings/bodies/back.vm",
-            BodyPage.layout(caller(SCRUTINEER), "Take an entry back"),
+            StandingDutyController.subpage(caller(SCRUTINEER), "Take an entry back"),
             new StandingDutyController.Withdrawal(
                 "Board", panel.name(), panel.done().get(0), "/back"));
 
@@ -283,7 +285,7 @@ class BodyPagesTest {
     DutyWork open = new DutyWork(Optional.of("AUDIT-1"), Optional.empty(), List.of(), true);
     FormFlow flow =
         StandingDutyController.completionFlow(
-            caller(SCRUTINEER), view(SCRUTINEER, Map.of("audit", List.of(open))), "audit");
+            caller(SCRUTINEER), view(SCRUTINEER, Map.of("audit", List.of(open))), "audit", "");
     JournalEvent token =
         new DutyEvent.DutyDone("audit", Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("x x x")));
     List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, token)).reasons();
@@ -298,7 +300,8 @@ class BodyPagesTest {
   void a_report_that_is_due_links_to_its_own_period() {
     assertThat(reportLinkOn(LocalDate.of(2026, 12, 29)))
         .endsWith("/reports/review-highlight-report/2026-10");
-    assertThat(reportLinkOn(LocalDate.of(2027, 1, 5))).endsWith("/reports");
+    assertThat(reportLinkOn(LocalDate.of(2027, 4, 5))).endsWith("/2026-10");
+    assertThat(reportLinkOn(LocalDate.of(2026, 10, 5))).endsWith("/reports");
   }
 
   private String reportLinkOn(LocalDate day) {
@@ -316,14 +319,23 @@ class BodyPagesTest {
             day,
             List.of(),
             List.of(duty),
-            Engine.duties(policy, DutyHistory.in(body, List.of(), day), day, bodyFile().calendar()),
+            Engine.duties(
+                policy,
+                DutyHistory.none().beginning(LocalDate.of(2026, 10, 1)),
+                day,
+                bodyFile().calendar()),
             List.of(),
             List.of(),
             List.of(),
             Map.of(),
-            List.of(),
+            List.of(duty.id()),
             Map.of(),
             "tag");
-    return DutyPanel.of(duty, view, caller(MANAGER), NOW).register();
+    assertThat(
+            TestPageRenderer.html(
+                StandingDutyController.completionFlow(caller(MANAGER), view, duty.id(), "").show()))
+        .containsSubsequence(
+            "Begin or continue", "Record work done outside Candour", "<textarea", "</details>");
+    return DutyPanel.of(duty, view, caller(MANAGER)).register();
   }
 }

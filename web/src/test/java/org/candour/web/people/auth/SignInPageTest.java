@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import org.candour.application.work.home.TaskCounts;
 import org.candour.http.DemoSignIns.Person;
 import org.candour.http.DemoSignIns.Role;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,7 @@ class SignInPageTest {
         .contains(
             "<b>Bob</b> has a return to send.",
             "Try it as Bob",
+            "href=\"/public/south/refer\"",
             "Information request",
             "Show all 3 demo users");
     assertTrue(html.contains("Ann O&#39;Neill"), html);
@@ -64,11 +67,16 @@ class SignInPageTest {
   @Test
   void lets_those_who_serve_several_choose() {
     Page frame = Page.plain("Choose");
-    List<Link> links = List.of(Link.to("Northshire", "/p/north/work"));
-    assertTrue(
-        TestPageRenderer.page(
-                "auth/choose.vm", frame, new HomePageController.Choices(links, true, true))
-            .contains("/p/north/work"));
+    List<HomePageController.Choice> links =
+        List.of(
+            new HomePageController.Choice(
+                "Northshire",
+                "/p/north/work",
+                new TaskCounts(4, false, 1, 0, Optional.of(LocalDate.of(2027, 4, 13)))));
+    assertThat(
+            TestPageRenderer.page(
+                "auth/choose.vm", frame, new HomePageController.Choices(links, true, true)))
+        .containsSubsequence("/p/north/work", "4 tasks. Next due", "13 Apr", "1 overdue");
     assertTrue(
         TestPageRenderer.page(
                 "auth/choose.vm", frame, new HomePageController.Choices(List.of(), false, false))

@@ -19,6 +19,7 @@ import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -181,10 +182,7 @@ class HistoryPagesTest {
         .doesNotContain("<b>");
     assertThat(page.controls())
         .hasSize(2)
-        .allMatch(control -> control.error(page.initialValues("p")).isPresent())
-        .noneMatch(control -> control.error(page.initialValues("")).isPresent());
-    assertThat(render("actions", OpenActionsPage.of(caller(false), reviews, DAY)))
-        .contains("No date")
-        .doesNotContain("agency-a");
+        .allMatch(control -> control.error(page.initialValues()).isPresent())
+        .noneMatch(control -> control.error(FormData.empty()).isPresent());
   }
 }

@@ -15,12 +15,16 @@ import java.util.regex.Pattern;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.actions.ActionExport;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.actions.ImportedAction;
+import org.candour.application.reviews.actions.ListedAction;
 import org.candour.document.table.Cell;
 import org.candour.document.table.Sheet;
 import org.candour.document.table.TableReader;
@@ -116,7 +120,8 @@ class ActionPagesTest {
         TestPageRenderer.page(
             "actions/plan.vm",
             CaseHeader.subpage(view, "Actions"),
-            ActionPlanPage.of(view, List.of(action(view)), Optional.empty(), TODAY));
+            ActionPlanPage.of(
+                view, List.of(action(view)), Optional.empty(), Optional.empty(), TODAY));
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
     assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
     assertTrue(html.contains("Who must be notified"), html);
@@ -144,6 +149,65 @@ class ActionPagesTest {
   }
 
   @Test
+  void show_an_imported_action_in_the_plan_the_list_and_the_spreadsheet() throws Exception {
+    CaseView view = planned(true);
+    Optional<LocalDate> none = Optional.empty();
+    PastItem item =
+        new PastItem(
+            "a",
+            PastItem.Kind.ACTION,
+            "",
+            "",
+            "Brief <all>.",
+            List.of(),
+            false,
+            PastItem.Progress.NONE,
+            PastItem.OWNER_LABEL + ": Both councils",
+            "");
+    PastReview past =
+        new PastReview(
+            "p",
+            "OLD 1",
+            "",
+            "",
+            "",
+            new PastReview.Dates(TODAY, none, none, none, none, none),
+            List.of(),
+            "",
+            "",
+            TODAY,
+            List.of(item));
+    List<ListedAction> rows = List.of(new ImportedAction(view.caller(), past, item), action(view));
+    Page frame = Page.of(view.caller(), MenuSection.ACTIONS, "Actions");
+
+    String plan =
+        TestPageRenderer.page(
+            "actions/plan.vm",
+            frame,
+            ActionPlanPage.of(view, List.of(), Optional.of(past), Optional.empty(), TODAY));
+    assertTrue(plan.contains("Both councils, no due date"), plan);
+    String list =
+        TestPageRenderer.page(
+            "actions/actions.vm",
+            frame,
+            ActionsPage.of(
+                ListRows.Page.of(rows, 1, 50),
+                view.caller(),
+                ActionSearchCriteria.open(),
+                TODAY,
+                List.of()));
+    assertTrue(
+        list.contains("Brief &lt;all&gt;.")
+            && list.contains("Imported action, OLD 1")
+            && list.contains(">30 March 2026<"),
+        list);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    SpreadsheetWriter.write(file, new ActionExport(rows, TODAY));
+    Sheet table = TableReader.read(file.toByteArray()).sheets().get(0);
+    assertEquals("Both councils", table.rows().get(1).cells().get(5).text());
+  }
+
+  @Test
   void list_them_and_print_them_for_a_board() {
     CaseView view = planned(true);
     ActionSearchCriteria criteria = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
@@ -156,17 +220,10 @@ class ActionPagesTest {
                 view.caller(),
                 criteria,
                 TODAY,
-                2,
                 List.of(new Total(Measure.ACTIONS_OVERDUE, 7))));
     assertTrue(list.contains("Actions overdue in the whole partnership: 7"), list);
-    assertTrue(list.contains("2 open imported actions"), list);
+
     assertTrue(list.contains("Awaiting sign-off"), list);
-    String board =
-        TestPageRenderer.page(
-            "actions/board.vm",
-            Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
-            BoardReportPage.of(List.of(action(view)), view.caller(), criteria, TODAY, List.of()));
-    assertTrue(board.contains("1 action (all) that you can open, on 16 March 2026."), board);
   }
 
   @Test

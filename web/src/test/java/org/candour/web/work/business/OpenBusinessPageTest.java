@@ -68,7 +68,7 @@ class OpenBusinessPageTest {
         .containsSubsequence(
             "Add business",
             "The Board has 7 items to decide on 31 March. One report is overdue.",
-            "Book one by 31 March",
+            "Book every meeting due by 31 March",
             "/groups/board",
             "Late &lt;b&gt;",
             "3 working days overdue",

@@ -14,22 +14,25 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.ReviewProgressRow;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.figures.Total;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reviews.commission.AssignedReview;
 import org.candour.application.work.home.BusinessUnitContact;
+import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.home.HomeView;
+import org.candour.application.work.home.ListedTask;
 import org.candour.application.work.home.LiveReviews;
+import org.candour.application.work.home.MonthAhead;
+import org.candour.application.work.home.TaskCounts;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.StatutoryClock;
-import org.candour.engine.tasks.Task;
-import org.candour.engine.tasks.TaskOwner;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -67,41 +70,56 @@ class HomePageTest {
         role);
   }
 
-  private static HomeView view(PrimaryRole role, LiveReviews reviews) {
-    Task undated = task(Task.Kind.DO, "Appoint a reviewer", Optional.empty(), Optional.empty());
-    return new HomeView(
+  private static HomeToday view(PrimaryRole role, LiveReviews reviews) {
+    return view(role, reviews, Map.of());
+  }
+
+  private static HomeToday view(
+      PrimaryRole role, LiveReviews reviews, Map<LateCounts.Key, Long> late) {
+    boolean everyCase = role == PrimaryRole.BUSINESS_UNIT || role == PrimaryRole.SCRUTINEER;
+    List<ListedTask> tasks =
+        List.of(
+            new ListedTask(
+                ListedTask.Kind.CHASE,
+                "Chase the police to sign the report",
+                "Jude Kershaw",
+                "/a",
+                ListedTask.Timing.due(TODAY.minusDays(8), TODAY)),
+            new ListedTask(
+                ListedTask.Kind.REFERRAL,
+                "Accept or decline a referral",
+                "Rapid review",
+                "/b",
+                ListedTask.Timing.arrived(NOW)),
+            new ListedTask(
+                ListedTask.Kind.WORK,
+                "Appoint a reviewer",
+                "Lena Moss",
+                "/c",
+                ListedTask.Timing.arrived(NOW)));
+    return new HomeToday(
         caller(role),
         NOW,
-        true,
-        new HomeView.Tasks(List.of(), List.of(new ListRows.OpenTask("T-9", "", undated)), 1, false),
-        new HomeView.Pending(List.of(), List.of(), Optional.empty(), List.of()),
+        role == PrimaryRole.MEMBER,
+        everyCase || role == PrimaryRole.CHAIR
+            ? Optional.of(new LateCounts(late))
+            : Optional.empty(),
+        new ListRows.Page<>(tasks, 1, 7, 11),
         reviews,
         List.of(MEETING),
-        Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
-        List.of(
-            new HomeView.AgencyCount("police", "Police", 4),
-            new HomeView.AgencyCount("icb", "Health", 1)),
-        Optional.of(new HomeView.Timeliness(3, 4, false)),
-        List.of(new Total(Measure.REVIEWS_UNDER_WAY, 2)),
+        everyCase
+            ? Optional.empty()
+            : Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
         Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())));
   }
 
-  private static Task task(
-      Task.Kind kind, String name, Optional<Instant> from, Optional<Instant> due) {
-    return new Task(
-        "review-1",
-        "step",
-        kind,
-        kind.isForAgency()
-            ? new TaskOwner("agency:hospital", "The hospital")
-            : TaskOwner.BUSINESS_UNIT,
-        name,
-        new Task.Timing(TODAY, from, due.map(before -> new Task.Due(before, false, ""))),
-        Task.Rank.FIRST);
-  }
-
-  private static String render(HomeView view) {
-    HomePage page = HomePage.of(view, List.of());
+  private static String render(HomeToday view) {
+    HomePage page =
+        HomePage.of(
+            view,
+            List.of(
+                new TaskCounts(3, false, 1, 0, Optional.empty()),
+                new TaskCounts(1, false, 0, 0, Optional.empty())));
     AssignedReview review =
         new AssignedReview("NS-1", "review-1", "Practice review", false, 1, Optional.of(TODAY), 3);
     return TestPageRenderer.page(
@@ -123,27 +141,25 @@ class HomePageTest {
             "/cases/NS-1\"");
   }
 
-  private static LiveReviews.Review withNext(Task.Kind kind, String name, Optional<Instant> from) {
-    Instant returnDue = NOW.plusSeconds(1);
+  private static LiveReviews.Review review(String subject, int daysLeft, Optional<Delay> delay) {
     ClockSnapshot clock =
         new ClockSnapshot(
             "Report due",
-            TODAY.minusDays(20),
-            LondonTime.endOf(TODAY.plusDays(1)),
+            TODAY.plusDays(daysLeft - 21L),
+            LondonTime.endOf(TODAY.plusDays(daysLeft)),
             StatutoryClock.Unit.WORKING_DAY,
             15,
             false,
             false);
-    Task task = task(kind, name, from, Optional.of(returnDue));
     return new LiveReviews.Review(
         "T-1",
-        "Evie <H>",
+        subject,
         "Rapid review",
         new ReviewProgressRow(
             "review-1",
             "rapid",
             ReviewProgressRow.Phase.INITIAL,
-            returnDue,
+            NOW,
             "Agency returns",
             "",
             "",
@@ -152,83 +168,79 @@ class HomePageTest {
             Optional.of(clock),
             Optional.empty(),
             "",
-            Optional.of(LocalDate.of(2027, 1, 21)),
-            false),
+            Optional.of(LocalDate.of(2027, 1, 21)).filter(day -> daysLeft == 1),
+            false,
+            delay),
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
-        true,
-        Optional.of(new LiveReviews.NextTask(task, !kind.isForAgency(), 1, Optional.empty())),
-        Optional.of(returnDue));
+        daysLeft < 0,
+        Optional.empty(),
+        Optional.empty());
   }
 
-  private static LiveReviews only(LiveReviews.Review review, long total) {
-    return new LiveReviews(List.of(review), total, 0, 0, List.of(), false);
+  private static LiveReviews live(long total, LiveReviews.Review... reviews) {
+    return new LiveReviews(List.of(reviews), total, 0, 0, List.of(), false);
   }
 
   @Test
-  void lists_a_task_without_a_due_date_for_every_role() {
+  void gives_every_role_one_list_of_tasks_and_a_count_of_those_elsewhere() {
     for (PrimaryRole role : PrimaryRole.values()) {
       assertThat(render(view(role, LiveReviews.NONE)))
           .as(role.name())
-          .contains("Appoint a reviewer", "No due date");
+          .containsOnlyOnce("Accept or decline a referral")
+          .contains(
+              "Jude Kershaw, was due",
+              "Arrived today",
+              "No due date",
+              "All 11 tasks",
+              "4 tasks in 2 other partnerships</a>, 1 overdue.");
     }
   }
 
   @Test
-  void shows_the_manager_a_clock_returns_and_whom_to_chase() {
+  void leads_with_what_is_overdue_and_gives_each_review_one_fact() {
+    Delay delay =
+        new Delay(DelayKind.CRIMINAL_PROCEEDINGS, TODAY, Optional.empty(), Optional.empty());
     String html =
         render(
             view(
                 PrimaryRole.BUSINESS_UNIT,
-                only(withNext(Task.Kind.CHASE, "Chase The hospital", Optional.empty()), 200)));
+                live(
+                    200,
+                    review("Jude Kershaw", -7, Optional.empty()),
+                    review("Elsie Barrow, Walter Finch and Nirmala Rao", 10, Optional.of(delay)),
+                    review("Evie <H>", 15, Optional.empty())),
+                Map.of(
+                    new LateCounts.Key(LateItem.Kind.REVIEW, LateItem.Standing.OVERDUE),
+                    2L,
+                    new LateCounts.Key(LateItem.Kind.REVIEW, LateItem.Standing.DELAYED),
+                    1L)));
 
     assertThat(html)
         .containsSubsequence(
-            "200 live referrals and reviews",
-            "?status=open",
-            "Rapid review: 15 working days",
+            "2 reviews are overdue</h1>",
+            "Another review is delayed.",
+            "/overview#late",
+            "200 live reviews",
+            "Day 20<",
+            "Was due",
+            "Delayed",
+            "Criminal proceedings",
             "Evie &lt;H&gt;",
             "Agency returns",
-            "Day 14 of 15",
-            "Due tomorrow",
-            "National Panel may expect it by 21 Jan",
-            "3 of 5",
-            "Book a meeting",
-            "Chase The hospital",
-            "5 overdue actions",
-            "agency=police");
+            "3 of 5 received",
+            "Day 4 of 15",
+            "Showing the 3 most urgent");
   }
 
   @Test
-  void gives_the_chair_timeliness_in_the_overviews_words() {
-    assertThat(
-            render(
-                view(
-                    PrimaryRole.CHAIR,
-                    only(withNext(Task.Kind.CHASE, "Chase", Optional.empty()), 1))))
-        .contains("3 of 4 referrals considered on time", "1 live referral or review");
-  }
-
-  @Test
-  void counts_in_its_headline_only_what_the_task_list_shows() {
-    HomePage page =
-        HomePage.of(
-            view(PrimaryRole.MEMBER, LiveReviews.NONE),
-            List.of(Link.to("Confirm the minutes", "/m")));
-    assertThat(page.summary().headline()).isEqualTo("You have 1 task.");
-  }
-
-  @Test
-  void says_whom_a_review_is_waiting_for() {
-    String html =
-        render(
-            view(
-                PrimaryRole.BUSINESS_UNIT,
-                only(withNext(Task.Kind.RETURN, "Send your return", Optional.empty()), 1)));
-
-    assertThat(html)
-        .contains("Waiting for The hospital")
-        .doesNotContain("Send your return", "most urgent");
+  void gives_the_next_time_limit_when_nothing_is_overdue() {
+    assertThat(render(view(PrimaryRole.CHAIR, live(1, review("E.H.", 1, Optional.empty())))))
+        .contains(
+            "Nothing is overdue</h1>",
+            "E.H., T-1: report due tomorrow.",
+            "National Panel may expect it by 21 Jan")
+        .doesNotContain("See what is late");
   }
 
   @Test
@@ -246,17 +258,17 @@ class HomePageTest {
             .mapToObj(i -> new LiveReviews.TimeLimit("T-" + i, "", "Report due", sunday))
             .toList();
 
-    MonthCalendar.Day friday =
+    MonthCalendar calendar =
         MonthCalendar.of(
-                view(PrimaryRole.BUSINESS_UNIT, new LiveReviews(List.of(), 5, 0, 0, limits, false)))
-            .weeks()
-            .get(0)
-            .get(4);
+            new MonthAhead(
+                BASE, NOW, new LiveReviews(List.of(), 5, 0, 0, limits, false), List.of(MEETING)));
+    MonthCalendar.Day friday = calendar.weeks().get(0).get(4);
 
     assertThat(friday.events())
         .extracting(MonthCalendar.Event::heading)
         .containsExactly("Sunday: Report due", "Sunday: Report due");
-    assertThat(friday.more()).isEqualTo(3);
+    assertThat(TestPageRenderer.page("meetings/month-ahead.vm", Page.plain("Month"), calendar))
+        .contains("The panel", "and 3 more");
   }
 
   @Test
@@ -269,16 +281,5 @@ class HomePageTest {
     model.put("demo", true);
 
     assertThat(templates.render("auth/accessibility.vm", model)).contains("fictional");
-  }
-
-  @Test
-  void does_not_offer_a_decision_before_its_meeting() {
-    LiveReviews.Review booked =
-        withNext(
-            Task.Kind.DECIDE_AT_MEETING, "Record the decision", Optional.of(NOW.plusSeconds(1)));
-
-    assertThat(render(view(PrimaryRole.BUSINESS_UNIT, only(booked, 1))))
-        .contains("Waiting for the meeting")
-        .doesNotContain("Record the decision");
   }
 }

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.ListedTask;
+import org.candour.application.work.home.TaskCounts;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
@@ -25,12 +28,8 @@ class WorkPageTest {
     return TestPageRenderer.page(
         "worklist/work.vm",
         Page.of(caller, MenuSection.WORK, "Work"),
-        WorkPage.of(
-            work,
-            List.of(),
-            caller,
-            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
-            CasePageFixture.NOW));
+        WorkPage.everyones(
+            work, List.of(), caller, ListRows.WorkFilter.Due.ALL, CasePageFixture.NOW));
   }
 
   @Test
@@ -56,7 +55,7 @@ class WorkPageTest {
   @Test
   void lists_a_task_with_two_time_limits_once() {
     ListRows.WorkRow task = outside("Decisions audited", Optional.of("audit"));
-    assertThat(render(2, task, task)).containsOnlyOnce("/duties#duty-audit\"");
+    assertThat(render(2, task, task)).containsOnlyOnce("/duties/audit\"");
   }
 
   @Test
@@ -66,8 +65,8 @@ class WorkPageTest {
             300,
             outside("Decisions audited", Optional.of("audit")),
             outside("Meeting of the Board", Optional.empty()));
-    assertTrue(html.contains("/duties#duty-audit\""), html);
-    assertTrue(html.contains("/bodies/board\""), html);
+    assertTrue(html.contains("/duties/audit\""), html);
+    assertTrue(html.contains("/groups/board\""), html);
     assertFalse(html.contains(" in case "), html);
   }
 
@@ -108,5 +107,27 @@ class WorkPageTest {
   @Test
   void says_so_when_nothing_is_due() {
     assertTrue(render(0).contains("There are no tasks to show."));
+  }
+
+  @Test
+  void lists_a_request_among_the_users_own_tasks() {
+    ListedTask task =
+        new ListedTask(
+            ListedTask.Kind.RETURNED_MINUTES,
+            "Change the minutes",
+            "",
+            "/minutes",
+            ListedTask.Timing.arrived(CasePageFixture.NOW));
+    WorkPage page =
+        WorkPage.own(
+            new HomeService.OwnTasks(ListRows.Page.of(List.of(task), 1, 25), TaskCounts.NONE),
+            caller,
+            ListRows.WorkFilter.Due.ALL,
+            CasePageFixture.NOW);
+    assertThat(
+            TestPageRenderer.page(
+                "worklist/work.vm", Page.of(caller, MenuSection.WORK, "Tasks"), page))
+        .containsOnlyOnce("Change the minutes")
+        .contains("Arrived today", "Showing 1 to 1 of 1");
   }
 }

@@ -10,7 +10,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * A row in the actions projection. The action's text is not stored here; it is read from the case.
  *
  * @param type the type of review that it came from
- * @param by the due date
+ * @param by the date after which it is overdue, which a late postponement does not move
  * @param source empty if it was not read, an earlier release wrote the row, or it has too many
  *     entries
  */

@@ -1,7 +1,9 @@
 package org.candour.application.common.store.disclosure;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -28,6 +30,9 @@ public interface DisclosureRepository {
   void remove(PartnershipId partnership, Task task);
 
   List<Task> tasks(PartnershipId partnership);
+
+  /** Returns when the earliest of these tasks' entries was recorded. There must be at least one. */
+  Optional<Instant> firstRecorded(PartnershipId partnership, List<Task> tasks);
 
   /** Returns a hash of the answers of each waiting or declined referral, by its reference. */
   Map<String, ByteString> referralTags(PartnershipId partnership);

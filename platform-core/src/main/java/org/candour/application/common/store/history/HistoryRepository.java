@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
-/** Stores past reviews. It does not check access. */
+/**
+ * Stores past reviews. It does not check access. An item that is {@linkplain
+ * PastReview#isWordedInCase worded in its case} is stored without text.
+ */
 public interface HistoryRepository {
   /** Adds or replaces reviews, each with all its items. */
   void save(PartnershipId partnership, List<PastReview> reviews);
@@ -22,6 +25,11 @@ public interface HistoryRepository {
 
   Optional<PastReview> find(PartnershipId partnership, String id);
 
+  List<PastReview> byIds(PartnershipId partnership, List<String> ids);
+
+  /** Returns what was imported for a live case. */
+  Optional<PastReview> ofCase(PartnershipId partnership, String caseId);
+
   /** Deletes reviews with their items. */
   void delete(PartnershipId partnership, List<String> ids);
 
@@ -34,6 +42,12 @@ public interface HistoryRepository {
    * @param dueBefore leaves out the actions that were not due before this day
    */
   List<PastReview> withOpenActions(PartnershipId partnership, Optional<LocalDate> dueBefore);
+
+  /**
+   * Like {@link #withOpenActions}, for the actions that are overdue on a day or were dropped.
+   * Unfinished reviews are included even if they have none.
+   */
+  List<PastReview> withLateActions(PartnershipId partnership, LocalDate day);
 
   /** Returns the extent of the reviews that count as such. */
   SummaryRepository.Extent extent(PartnershipId partnership);

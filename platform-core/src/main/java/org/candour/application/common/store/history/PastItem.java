@@ -4,6 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.time.DueDates;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.summary.ActionSummary;
 
 /**
@@ -29,6 +31,9 @@ public record PastItem(
     String notes,
     String source,
     Optional<Tracked> tracked) {
+  /** The label under which the notes keep the words for an owner. */
+  public static final String OWNER_LABEL = "Agency";
+
   public PastItem {
     themes = List.copyOf(themes);
   }
@@ -62,6 +67,23 @@ public record PastItem(
   /** An ordinary action or recommendation, by its case or matter and its id there. */
   public record Tracked(LiveCase in, String action) {}
 
+  /** Returns the owner as its file gave it, if that was not an agency's name. */
+  public static String ownerIn(String notes) {
+    String label = OWNER_LABEL + ": ";
+    return notes
+        .lines()
+        .filter(line -> line.startsWith(label))
+        .map(line -> line.substring(label.length()))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Names the owners of an action that has no one agency. */
+  public String sharedBy() {
+    String given = ownerIn(notes);
+    return given.isEmpty() ? ActionStatus.NO_SINGLE_OWNER : given;
+  }
+
   /** Returns whether it is an open action that no one has as a task. */
   public boolean isOpenAndUntracked() {
     return progress.status().isOpen() && tracked.isEmpty();
@@ -82,7 +104,7 @@ public record PastItem(
         Optional.of(action));
   }
 
-  PastItem withText(String other) {
+  public PastItem withText(String other) {
     return new PastItem(
         id, kind, number, parent, other, themes, goodPractice, progress, notes, source, tracked);
   }
@@ -121,6 +143,10 @@ public record PastItem(
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
+
+    public boolean isOverdue(LocalDate day) {
+      return status.isOpen() && due.filter(last -> DueDates.of(last).isOverdue(day)).isPresent();
+    }
 
     /** Returns whether it has what an ordinary action needs. */
     public boolean hasOwnerAndDueDate() {

@@ -82,6 +82,11 @@ public record PastReview(
     return state != State.PLAN_ONLY && continuedIn.isEmpty();
   }
 
+  /** Whether an item went straight into a case, which alone stores its wording. */
+  public boolean isWordedInCase(PastItem item) {
+    return state == State.PLAN_ONLY && continuedIn.isPresent() && item.tracked().isPresent();
+  }
+
   /** Returns whether it is unfinished, and no case has taken it over. */
   public boolean isUnderWay() {
     return state == State.UNFINISHED && continuedIn.isEmpty();

@@ -2,10 +2,12 @@ package org.candour.application.common.store.progress;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReviewProgressRow;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -38,6 +40,14 @@ public interface ProgressRepository {
    */
   List<String> casesIn(
       PartnershipId partnership, List<ReviewProgressRow.Phase> phases, int maximum);
+
+  /**
+   * Returns the first live reviews: those overdue, then those delayed, then by due date.
+   *
+   * @param overdue the case id and review id of each overdue review, joined by a slash
+   */
+  List<SummaryRepository.ReviewKey> worstFirst(
+      PartnershipId partnership, AccessScope scope, Set<String> overdue, int maximum);
 
   /** Counts the reviews in a phase, stopping at {@code maximum}. */
   long count(

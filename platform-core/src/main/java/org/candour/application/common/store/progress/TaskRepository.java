@@ -51,6 +51,13 @@ public interface TaskRepository {
   Found undated(
       PartnershipId partnership, AccessScope scope, boolean own, Instant now, int maximum);
 
+  /**
+   * Returns other owners' overdue tasks, oldest first. Leaves out returns, and any step in which
+   * the scope has a task of its own.
+   */
+  List<OpenTaskItem> overdueOfOthers(
+      PartnershipId partnership, AccessScope scope, Instant now, int maximum);
+
   /** Returns the scope's own current tasks of these kinds, soonest first. */
   List<OpenTaskItem> ofKinds(
       PartnershipId partnership,

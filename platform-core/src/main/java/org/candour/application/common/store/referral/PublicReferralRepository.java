@@ -35,6 +35,9 @@ public interface PublicReferralRepository {
   /** Returns the referrals in a state, oldest first. */
   List<PublicReferralRow> inState(PartnershipId partnership, PublicReferralRow.State state);
 
+  /** Returns the waiting referrals that were received before an instant, oldest first. */
+  List<PublicReferralRow> waitingSince(PartnershipId partnership, Instant before);
+
   Optional<Content> content(PartnershipId partnership, String reference);
 
   Optional<String> email(PartnershipId partnership, String reference);

@@ -1,0 +1,57 @@
+package org.candour.api.work.worklist;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.cases.ReviewProgressResponse;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.ListedTask;
+
+/**
+ * A page of the caller's tasks. The components are as in {@link ListedTask} and {@link TaskCounts}.
+ */
+public record OwnTasksResponse(
+    List<Row> rows,
+    int page,
+    int pages,
+    long total,
+    boolean more,
+    long overdue,
+    Optional<LocalDate> nextDue)
+    implements JsonResponse {
+  /** One task. */
+  public record Row(
+      String kind,
+      String name,
+      Optional<String> reference,
+      String path,
+      Optional<Instant> dueBefore,
+      boolean overdue,
+      Optional<LocalDate> waitingSince) {
+    static Row of(ListedTask task) {
+      return new Row(
+          task.kind().code(),
+          task.name(),
+          ReviewProgressResponse.present(task.reference()),
+          task.path(),
+          task.timing().dueBefore(),
+          task.timing().overdue(),
+          task.timing().since());
+    }
+  }
+
+  static OwnTasksResponse of(HomeService.OwnTasks tasks) {
+    ListRows.Page<ListedTask> page = tasks.page();
+    return new OwnTasksResponse(
+        page.rows().stream().map(Row::of).toList(),
+        page.number(),
+        page.pages(),
+        page.total(),
+        page.more(),
+        tasks.counts().overdue(),
+        tasks.counts().nextDue());
+  }
+}

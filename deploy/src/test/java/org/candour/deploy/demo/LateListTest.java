@@ -1,0 +1,342 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.ReportingFixture.user;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DelayCommand;
+import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
+import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.reporting.board.PaperDrafter;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateItem.Kind;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.late.LateListQuery;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.DelayKind;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.web.assurance.scrutiny.ScrutinyLatePage;
+import org.candour.web.reporting.board.LateTable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("The list of late work")
+class LateListTest {
+  private static final TenantUser UNIT = user("mk-together", "grace-adeyemi");
+  private static final TenantUser MEMBER = user("mk-together", "dev-sandhu");
+  private static final LocalDate TODAY = ReportingFixture.TODAY;
+  private static final String FULL_REVIEW = "MK-2026-0003";
+
+  private ReportingFixture fixture;
+
+  @BeforeEach
+  void start() throws Exception {
+    fixture = new ReportingFixture("mk-together");
+  }
+
+  @AfterEach
+  void stop() {
+    fixture.close();
+  }
+
+  @Test
+  void keeps_last_years_overdue_work_on_1_April() {
+    advance(ChronoUnit.DAYS.between(TODAY, LocalDate.of(2027, 4, 1)));
+
+    LateList list = list(UNIT);
+
+    assertThat(list.ofKind(Kind.REVIEW))
+        .filteredOn(item -> item.title().equals("Rapid Review (child)"))
+        .hasSize(3)
+        .allMatch(
+            item ->
+                item.standing() == Standing.OVERDUE
+                    && item.dates().orElseThrow().first().getYear() == 2026);
+    assertThat(list.ofKind(Kind.RECURRING_TASK))
+        .map(LateItem::id)
+        .contains("child-death-highlights")
+        .doesNotHaveDuplicates();
+    assertThat(paper(Optional.empty())).isEqualTo(list);
+    assertThat(paper(Optional.of("child-death")).items())
+        .isNotEmpty()
+        .noneMatch(item -> item.kind() == Kind.REVIEW);
+    assertThat(list(MEMBER).counts()).isEqualTo(list.counts());
+    assertThat(fixture.casework.late().list(user("mk-together", "nina-calloway"))).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void calls_the_same_cases_overdue_as_the_case_list() {
+    for (int days : List.of(0, 3, 20, 200)) {
+      advance(days);
+      assertThat(
+              fixture.casework.lists().browse(UNIT, 1).orElseThrow().cases().rows().stream()
+                  .filter(row -> row.overdueFrom().isPresent())
+                  .map(row -> row.reference())
+                  .toList())
+          .containsExactlyInAnyOrderElementsOf(
+              list(UNIT).ofKind(Kind.REVIEW).stream()
+                  .filter(item -> item.standing() == Standing.OVERDUE)
+                  .map(LateItem::reference)
+                  .distinct()
+                  .toList());
+    }
+  }
+
+  @Test
+  void tells_each_reader_only_what_they_may_know_of_a_delay() {
+    String name =
+        CaseSubject.of(
+                fixture.casework.cases().view(UNIT, FULL_REVIEW).orElseThrow().assessment().facts())
+            .names()
+            .get(0);
+    execute(
+        new DelayCommand.StartDelay(
+            "review-1",
+            DelayKind.INQUEST,
+            TODAY,
+            TODAY.plusDays(1),
+            "The coroner has yet to sit."));
+    advance(2);
+
+    assertThat(review(UNIT).statusText()).endsWith("for an inquest");
+    assertThat(review(UNIT).reason())
+        .contains("The coroner has yet to sit.", "should have been reviewed");
+    LateItem restricted = review(MEMBER);
+    assertThat(restricted.title() + restricted.owner() + restricted.reason()).isEmpty();
+    assertThat(restricted.statusText()).doesNotContain("inquest");
+    assertThat(restricted.path()).isEmpty();
+
+    execute(
+        new DelayCommand.ReviewDelay(
+            "review-1", DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "The inquest of " + name));
+    assertThat(paper(Optional.empty()).toString()).contains("Not quoted").doesNotContain(name);
+
+    done(
+        fixture
+            .casework
+            .access()
+            .execute(
+                UNIT,
+                FULL_REVIEW,
+                new AccessCommand.DeclareConflict(MEMBER.person(), "A neighbour."),
+                CommandOptions.now()));
+    assertThat(list(MEMBER).toString()).doesNotContain(FULL_REVIEW);
+  }
+
+  @Test
+  @Tag("long")
+  void follows_an_action_until_the_board_has_seen_it_dropped() {
+    execute(
+        new ActionCommand.AgreeActions(
+            "review-1",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(
+                new ActionCommand.AgreeActions.Agreed(
+                    "Audit the rota.",
+                    "icb",
+                    Optional.empty(),
+                    TODAY,
+                    Optional.of("An audit shows it.")))));
+    assertThat(action()).isEmpty();
+    advance(1);
+    String id = action().orElseThrow().id();
+
+    execute(
+        new ActionCommand.ChangeAction(
+            id, "icb", Optional.empty(), TODAY.plusDays(20), "The system is not ready."));
+    assertThat(action())
+        .get()
+        .extracting(LateItem::statusText, LateItem::reason)
+        .containsExactly("Overdue, postponed to 30 June 2026", "The system is not ready.");
+
+    done(
+        fixture
+            .casework
+            .actions()
+            .report(
+                MEMBER,
+                FULL_REVIEW,
+                new ActionReportCommand.ReportAction(
+                    id, ActionPlanEvent.ActionReported.Progress.CANNOT, "The funding ended."),
+                CommandOptions.now()));
+    assertThat(action().orElseThrow().statusText())
+        .startsWith("Overdue")
+        .endsWith("owner asks to close it");
+    assertThat(fixture.casework.boardOverview().view(UNIT, Optional.empty()).toString())
+        .contains("Agree or refuse to close an action");
+
+    execute(new ActionCommand.AnswerAction(id, true, Optional.empty()));
+    done(
+        fixture
+            .casework
+            .meetings()
+            .call(
+                UNIT,
+                "mktsp",
+                new OnDate(TODAY.plusDays(2)),
+                MeetingMode.IN_ROOM,
+                CommandOptions.now()));
+    advance(1);
+    assertThat(action().orElseThrow().reason())
+        .isEqualTo("The funding ended. Closure signed off on 11 June 2026.");
+    advance(1);
+    assertThat(action()).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void is_never_cut() {
+    fixture.importReviews(
+        UNIT,
+        200,
+        "child-rapid-review",
+        "lcspr",
+        LocalDate.of(2020, 9, 1),
+        ActionSummary.Status.IN_PROGRESS);
+
+    assertThat(paper(Optional.empty()).items())
+        .filteredOn(item -> item.title().equals("Agree a protocol."))
+        .hasSize(200);
+    assertThat(list(MEMBER).toString()).doesNotContain("OLD-", "Agree a protocol");
+    Caller caller = fixture.casework.home().view(UNIT).orElseThrow().caller();
+    assertThat(
+            fixture.render(
+                caller,
+                "scrutiny/late.vm",
+                new ScrutinyLatePage(List.of(LateTable.of(caller, list(UNIT))))))
+        .contains("OLD-200")
+        .doesNotContain("Private title");
+  }
+
+  private void advance(long days) {
+    fixture.advance(Duration.ofDays(days));
+    new RecurringDutyProjector(fixture.installation.store(), fixture.demo.cache, fixture.demo.clock)
+        .rebuild(UNIT.partnership());
+  }
+
+  private void execute(CaseCommand command) {
+    done(
+        fixture
+            .casework
+            .cases()
+            .execute(
+                UNIT,
+                FULL_REVIEW,
+                command,
+                CommandOptions.now().confirmingMatches("The owner must know.")));
+  }
+
+  /** Also verifies that Home would count the same. */
+  private LateList list(TenantUser reader) {
+    LateCounts counts = fixture.casework.late().counts(reader).orElseThrow();
+    LateList list = fixture.casework.late().list(reader).orElseThrow();
+    assertThat(counts).isEqualTo(list.counts());
+    return list;
+  }
+
+  private LateList paper(Optional<String> group) {
+    return fixture
+        .casework
+        .late()
+        .queries()
+        .read(UNIT, request -> new LateListQuery(request).forPaper(group))
+        .orElseThrow();
+  }
+
+  private LateItem review(TenantUser reader) {
+    return list(reader).ofKind(Kind.REVIEW).stream()
+        .filter(item -> item.reference().equals(FULL_REVIEW))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Optional<LateItem> action() {
+    return list(UNIT).items().stream()
+        .filter(item -> item.title().equals("Audit the rota."))
+        .findFirst();
+  }
+
+  @Test
+  @Tag("long")
+  void leaves_out_a_blind_sample_and_the_paper_says_that_it_may_be_incomplete() {
+    TenantUser scrutineer = user("mk-together", "imran-qureshi");
+    String warning = "may be incomplete";
+    execute(
+        new DelayCommand.StartDelay(
+            "review-1",
+            DelayKind.INQUEST,
+            TODAY,
+            TODAY.plusDays(1),
+            "The coroner has yet to sit."));
+    assertThat(boardPaper(scrutineer)).contains(FULL_REVIEW).doesNotContain(warning);
+
+    ScrutinyAuditService audits = fixture.casework.scrutinyAudits();
+    String audit =
+        done(audits.begin(
+                scrutineer, new BeginScrutinyAudit("thematic-scrutiny"), CommandOptions.now()))
+            .reference();
+    done(
+        audits.execute(
+            scrutineer,
+            audit,
+            new TakeScrutinySample(
+                new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.empty()), 50, "1", true),
+            CommandOptions.now()));
+
+    assertThat(list(scrutineer).toString()).doesNotContain(FULL_REVIEW, "inquest");
+    assertThat(boardPaper(scrutineer)).contains(warning).doesNotContain(FULL_REVIEW, "inquest");
+    assertThat(boardPaper(UNIT)).contains(FULL_REVIEW).doesNotContain(warning);
+  }
+
+  private String boardPaper(TenantUser reader) {
+    return fixture
+        .casework
+        .late()
+        .queries()
+        .read(
+            reader,
+            request -> {
+              ReviewSummaryQuery summaries = new ReviewSummaryQuery(request);
+              return new PaperDrafter(
+                      request, summaries.read(), Optional.empty(), summaries.isAuditingBlind())
+                  .whole(ReportPeriod.yearTo(TODAY)).stream()
+                      .map(
+                          block ->
+                              block.heading()
+                                  + block.lines().stream().map(line -> line.cells()).toList()
+                                  + block.note())
+                      .collect(Collectors.joining());
+            })
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,100 @@
+package org.candour.deploy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** Lets time pass in a partnership that neglects its work, and tries each way of hiding that. */
+@Tag("simulation")
+@Tag("sampled")
+@Tag("database")
+@DisplayName("Late work")
+class LatenessInvariantTest {
+  private static final long SEED = Long.getLong("candour.simulation.seed", 1);
+  private static final String POLICY =
+      System.getProperty("candour.simulation.policy", TestScope.WHOLE ? "" : "children");
+
+  @TestFactory
+  Stream<DynamicTest> is_named_everywhere_until_it_is_done_or_closed() {
+    return Policy.all().stream()
+        .filter(policy -> POLICY.isEmpty() || List.of(POLICY.split(",")).contains(policy.id()))
+        .map(
+            policy ->
+                DynamicTest.dynamicTest(
+                    policy.id() + ", seed " + SEED,
+                    () -> {
+                      try (InstallationFixture installation = InstallationFixture.create()) {
+                        assertThat(play(World.open(installation, policy, SEED)))
+                            .as("%s, seed %d", policy.id(), SEED)
+                            .isEmpty();
+                      }
+                    }));
+  }
+
+  private static List<String> play(World world) {
+    LocalDate april =
+        Figures.yearOf(world.framework(), world.clock().today().plusMonths(3)).last().plusDays(1);
+    Neglect neglect = new Neglect(world);
+    LatenessChecks checks = new LatenessChecks(world, neglect);
+    Consumer<LocalDate> checkOn =
+        day -> {
+          world.clock().advanceTo(LondonTime.startOf(day));
+          checks.check();
+        };
+    checkOn.accept(april.minusMonths(3));
+
+    List<String> cases = refer(world);
+    cases.forEach(neglect::abandon);
+    String first = cases.get(0);
+    Neglect.Action postponed = neglect.agree(first);
+    Neglect.Action reassigned = neglect.agree(first);
+    Neglect.Action dropped = neglect.agree(first);
+    Neglect.Action kept = neglect.agree(first);
+    Neglect.Action done = neglect.agree(first);
+    neglect.postpone(neglect.agree(first));
+    neglect.delay(first);
+    checkOn.accept(reassigned.first);
+    checkOn.accept(april.minusDays(7));
+
+    neglect.postpone(postponed);
+    neglect.reassign(reassigned);
+    neglect.askToDrop(dropped);
+    neglect.askToDrop(kept);
+    neglect.complete(done);
+    neglect.overdueCases().forEach(neglect::extend);
+    neglect.delay(cases.get(1));
+    checkOn.accept(april);
+
+    neglect.drop(dropped);
+    neglect.sendBack(kept);
+    neglect.sendBack(done);
+    neglect.postpone(postponed);
+    checkOn.accept(april.plusYears(1).plusDays(14));
+
+    neglect.complete(done);
+    neglect.passOn(first);
+    checks.check();
+    return checks.differences();
+  }
+
+  /** Opens a referral of each type that can lead to a full review, and one that is under way. */
+  private static List<String> refer(World world) {
+    Simulation simulation = new Simulation(world, Observer.NONE);
+    List<ReviewType> types = new Imports(world).types();
+    types.forEach(type -> simulation.refer(type, Plot.Depth.DEEP));
+    simulation.bringIn(world.dice().pick(types), 0.65);
+    return world.tally().cases();
+  }
+}

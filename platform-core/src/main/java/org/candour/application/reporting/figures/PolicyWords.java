@@ -1,0 +1,211 @@
+package org.candour.application.reporting.figures;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.ReviewConcepts;
+import org.candour.engine.summary.ReviewSummary;
+
+/** States a period's figures with the policy's own names and limits, for every page and paper. */
+public record PolicyWords(Figures figures) {
+  private static final String REFERRAL = "referral";
+  private static final String REVIEW = "review";
+  private static final Pattern NAME_OF_REVIEW =
+      Pattern.compile("(?i)((?!(an?|the|to) )[\\p{L}-]+ )+review");
+
+  /**
+   * How many reviews met their first time limit.
+   *
+   * @param overdue how many of the late ones were still outstanding
+   * @param caption such as "rapid reviews reached the national Panel within 15 working days"
+   */
+  public record Share(int onTime, int overdue, int total, String caption) {
+    /** Such as "9 of 12". */
+    public String figure() {
+      return onTime + " of " + total;
+    }
+
+    /** Returns the figure and its caption, without a full stop. */
+    public String sentence() {
+      return figure() + " " + caption;
+    }
+  }
+
+  /** Such as "We held 11 rapid reviews", without a full stop. It counts the period's decisions. */
+  public String held() {
+    Map<String, List<CountedRow>> byNoun =
+        grouped(figures.rows(Measure.DECISIONS), PolicyWords::nounOf);
+    List<String> clauses = new ArrayList<>();
+    List<CountedRow> rapid = byNoun.remove(ReviewConcepts.RAPID);
+    if (rapid != null) {
+      clauses.add("held " + Plural.count(rapid.size(), ReviewConcepts.RAPID));
+    }
+    if (!byNoun.isEmpty()) {
+      clauses.add(
+          "considered " + Sentence.and(byNoun.values().stream().map(PolicyWords::count).toList()));
+    }
+    return clauses.isEmpty() ? "We considered no referrals" : "We " + Sentence.and(clauses);
+  }
+
+  /** Such as "led to a statutory review", of the {@link #statutory} ones. */
+  public String ledTo() {
+    String noun =
+        common(statutory(), PolicyWords::fullReviewOf)
+            .filter(name -> !name.equals(REVIEW))
+            .orElse("statutory review");
+    return "led to " + (noun.matches("(?i)[aeio].*") ? "an " : "a ") + noun;
+  }
+
+  /** Returns the period's decisions to hold a statutory review. */
+  public List<CountedRow> statutory() {
+    return CountedRow.matching(
+        figures.rows(Measure.DECISIONS),
+        row ->
+            !Collections.disjoint(
+                row.review().decision().orElseThrow().concepts(),
+                ReviewConcepts.STATUTORY_OUTCOMES));
+  }
+
+  /** Such as "2 Safeguarding Adult Reviews", or "3 reviews" if they are of several kinds. */
+  public static String countFullReviews(List<CountedRow> rows) {
+    return Plural.count(rows.size(), common(rows, PolicyWords::fullReviewOf).orElse(REVIEW));
+  }
+
+  /** Returns the name of the review that was decided on, or else of the record's type. */
+  public static String kind(ReviewSummary review) {
+    return review
+        .decision()
+        .filter(made -> made.concepts().stream().anyMatch(ReviewConcepts.FULL_OUTCOMES::contains))
+        .map(ReviewSummary.Decision::label)
+        .orElse(review.typeName());
+  }
+
+  /** An outcome can be named by a whole sentence, which cannot stand as a noun. */
+  private static String fullReviewOf(ReviewSummary review) {
+    String name = kind(review);
+    if (review.decision().isEmpty() || !NAME_OF_REVIEW.matcher(name).matches()) {
+      return REVIEW;
+    }
+    return name.chars().skip(1).anyMatch(Character::isUpperCase)
+        ? name
+        : Sentence.uncapitalise(name);
+  }
+
+  /** Returns the share of all that were measured, in the words that are true of them all. */
+  public Optional<Share> timeliness() {
+    return Optional.of(measured()).filter(rows -> !rows.isEmpty()).map(this::share);
+  }
+
+  /** Returns a share for each type of review, the largest first. */
+  public List<Share> timelinessByType() {
+    Collection<List<CountedRow>> types = grouped(measured(), ReviewSummary::typeName).values();
+    boolean distinct = grouped(measured(), PolicyWords::nounOf).size() == types.size();
+    return types.stream()
+        .map(rows -> distinct ? share(rows) : share(rows, referralOf(rows.get(0).review())))
+        .sorted(Comparator.comparingInt(Share::total).reversed())
+        .toList();
+  }
+
+  /** Such as "11 rapid reviews", or "14 referrals" if they have no name in common. */
+  public static String count(List<CountedRow> rows) {
+    return Plural.count(rows.size(), noun(rows));
+  }
+
+  /** Returns the singular of the name that {@link #count} uses. */
+  public static String noun(List<CountedRow> rows) {
+    return common(rows, PolicyWords::nounOf).orElse(REFERRAL);
+  }
+
+  /** Returns the referrals that met or missed their first time limit in the period. */
+  public List<CountedRow> measured() {
+    return Stream.of(Measure.ON_TIME, Measure.LATE)
+        .flatMap(measure -> figures.rows(measure).stream())
+        .toList();
+  }
+
+  private Share share(List<CountedRow> rows) {
+    return share(rows, noun(rows));
+  }
+
+  private Share share(List<CountedRow> rows, String noun) {
+    String verb = noun.equals(ReviewConcepts.RAPID) ? "completed" : "considered";
+    String work =
+        rows.stream().map(CountedRow::review).allMatch(this::goesToNationalPanel)
+            ? "reached the national Panel"
+            : Plural.choose(rows.size(), "was ", "were ") + verb;
+    return new Share(
+        CountedRow.matching(rows, row -> row.review().limitMetOn().isPresent()).size(),
+        CountedRow.matching(rows, row -> isOverdue(row.review())).size(),
+        rows.size(),
+        String.join(
+            " ",
+            Plural.choose(rows.size(), noun, noun + "s"),
+            work,
+            common(rows, review -> review.limit().orElseThrow().lengthText())
+                .map("within "::concat)
+                .orElse("on time")));
+  }
+
+  /** Returns the referrals of any period that were still outstanding after their first limit. */
+  public List<CountedRow> overdue() {
+    return CountedRow.matching(
+        figures.rows(Measure.OPEN),
+        row -> row.review().countsAsReferral() && isOverdue(row.review()));
+  }
+
+  private boolean isOverdue(ReviewSummary review) {
+    return review.isRunning()
+        && review.limit().filter(limit -> limit.isOverdue(figures.day())).isPresent();
+  }
+
+  private boolean goesToNationalPanel(ReviewSummary review) {
+    return figures.fullReviews().framework().pathway(review.type()).stream()
+        .flatMap(type -> FirstLimit.stepsOf(type).stream())
+        .anyMatch(step -> step.tellsNationalPanel() && step.guard().onlyWhen().isEmpty());
+  }
+
+  /**
+   * One type is held on every referral, whereas the others first consider whether to hold one. The
+   * shared term is used only where the policy's own name includes it.
+   */
+  private static String nounOf(ReviewSummary review) {
+    return review.concept().equals(ReviewConcepts.RAPID)
+            && review.typeName().toLowerCase(Locale.UK).contains(ReviewConcepts.RAPID)
+        ? ReviewConcepts.RAPID
+        : referralOf(review);
+  }
+
+  /** A name cannot safely be made plural, so it qualifies a noun that can. */
+  private static String referralOf(ReviewSummary review) {
+    String name = review.typeName();
+    return (NAME_OF_REVIEW.matcher(name).matches() ? name : "“" + name + "”") + " " + REFERRAL;
+  }
+
+  private static Optional<String> common(
+      List<CountedRow> rows, Function<ReviewSummary, String> text) {
+    Set<String> texts = grouped(rows, text).keySet();
+    return texts.size() == 1 ? texts.stream().findFirst() : Optional.empty();
+  }
+
+  private static Map<String, List<CountedRow>> grouped(
+      List<CountedRow> rows, Function<ReviewSummary, String> key) {
+    return rows.stream()
+        .collect(
+            Collectors.groupingBy(
+                row -> key.apply(row.review()), TreeMap::new, Collectors.toList()));
+  }
+}

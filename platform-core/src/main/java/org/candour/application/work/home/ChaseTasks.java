@@ -1,0 +1,79 @@
+package org.candour.application.work.home;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.work.home.ListedTask.Kind;
+import org.candour.application.work.home.ListedTask.Timing;
+import org.candour.application.work.worklist.OwnWork;
+import org.candour.application.work.worklist.TaskQuery;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.tasks.Task;
+
+/**
+ * The business unit's tasks of chasing other people's overdue work. Each lasts until that work is
+ * done. The procedure has its own task for chasing a return.
+ */
+record ChaseTasks(TaskQuery inCases, OwnWork own, LateCounts late) {
+  /** The most overdue tasks that are chased one by one. */
+  private static final int MOST = 20;
+
+  Stream<ListedTask> all() {
+    List<ListRows.OpenTask> overdue = inCases.overdueOfOthers(MOST + 1);
+    List<ListedTask> tasks = new ArrayList<>();
+    overdue.stream()
+        .limit(MOST)
+        .collect(
+            Collectors.groupingBy(
+                row -> List.of(row.reference(), row.task().review(), row.task().step()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .forEach(sameWork -> tasks.add(chase(sameWork)));
+    if (overdue.size() > MOST) {
+      tasks.add(together("other overdue tasks", "/work?whose=all&due=overdue"));
+    }
+    long actions =
+        late.count(LateItem.Kind.ACTION, LateItem.Standing.OVERDUE) - own.overdueActions();
+    if (actions > 0) {
+      tasks.add(together(Plural.count(actions, "overdue action"), "/actions?which=overdue"));
+    }
+    long recurring =
+        late.count(LateItem.Kind.RECURRING_TASK, LateItem.Standing.OVERDUE)
+            - own.overdueRecurringTasks();
+    if (recurring > 0) {
+      tasks.add(together(Plural.count(recurring, "overdue recurring task"), "/overview#late"));
+    }
+    return tasks.stream();
+  }
+
+  private static ListedTask chase(List<ListRows.OpenTask> sameWork) {
+    ListRows.OpenTask first = sameWork.get(0);
+    Task task = first.task();
+    String owners =
+        sameWork.size() == 1
+            ? task.owner().name()
+            : sameWork.size() + (task.kind().isForAgency() ? " agencies" : " people");
+    // A policy may name a step with a noun, which cannot follow "to".
+    String joiner = task.kind().isStep() ? ": " : " to ";
+    return new ListedTask(
+        Kind.CHASE,
+        "Chase " + owners + joiner + Sentence.uncapitalise(task.name()),
+        first.reference(),
+        first.subject(),
+        "",
+        TaskPaths.of("cases", first.reference()),
+        new Timing(task.dueBefore(), true, Optional.empty(), Optional.empty()));
+  }
+
+  private static ListedTask together(String what, String path) {
+    return new ListedTask(Kind.CHASE, "Chase " + what, "", path, Timing.OVERDUE);
+  }
+}

@@ -1,0 +1,27 @@
+package org.candour.application.work.home;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.late.LateCounts;
+
+/**
+ * Everything on a user's home page. Parts that do not apply to their role are empty.
+ *
+ * @param newcomer whether their first role in the partnership began recently
+ * @param late the partnership's late work, for those who oversee it
+ * @param meetings the meetings ahead of the groups that they sit on, soonest first
+ * @param contact whom an agency contact or reviewer can ring
+ */
+public record HomeToday(
+    Caller caller,
+    Instant now,
+    boolean newcomer,
+    Optional<LateCounts> late,
+    ListRows.Page<ListedTask> tasks,
+    LiveReviews reviews,
+    List<ListRows.MeetingRow> meetings,
+    Optional<HomeView.NextMeeting> nextMeeting,
+    Optional<BusinessUnitContact> contact) {}

@@ -1,0 +1,208 @@
+package org.candour.application.work.home;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.assurance.learning.SharingService;
+import org.candour.application.common.disclosure.ReferredTextService;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.referral.ReferralCodec;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.HomeListRepository.HomeList;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.ReferralAccessRepository;
+import org.candour.application.meetings.minutes.MinutesService;
+import org.candour.application.reviews.publication.MeetingPublisher;
+import org.candour.application.work.home.ListedTask.Kind;
+import org.candour.application.work.home.ListedTask.Timing;
+import org.candour.application.work.worklist.WorkListQueries;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.time.LondonTime;
+
+/** Finds what other people have sent the caller to decide, confirm or change. */
+record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> withRows) {
+  Stream<ListedTask> all() {
+    return Stream.of(
+            from(HomeList.PUBLIC_REFERRALS, this::referrals),
+            from(HomeList.ACCESS_REQUESTS, this::accessRequests),
+            from(HomeList.DISCLOSURE_TASKS, this::texts),
+            from(HomeList.MINUTES, this::minutes),
+            from(HomeList.MEETINGS_TO_PUBLISH, this::publicMeetings),
+            from(HomeList.MEETING_RECORDS, this::meetingRecords),
+            learning())
+        .flatMap(Function.identity());
+  }
+
+  private Stream<ListedTask> from(HomeList list, Supplier<Stream<ListedTask>> tasks) {
+    return withRows.contains(list) ? tasks.get() : Stream.empty();
+  }
+
+  private Stream<ListedTask> referrals() {
+    ReferralAccess.Tasks waiting = ReferralAccess.of(request).tasksOf(request.person());
+    List<ListedTask> tasks = new ArrayList<>();
+    if (!waiting.toDecide().isEmpty()) {
+      tasks.add(toDecide(waiting.toDecide()));
+    }
+    for (String reference : waiting.toRead()) {
+      tasks.add(
+          new ListedTask(
+              Kind.REFERRAL_TO_READ,
+              "Read referral " + reference,
+              "No one in the business unit can open it",
+              TaskPaths.of("referrals", reference),
+              Timing.WAITING));
+    }
+    if (waiting.needsColleague()) {
+      tasks.add(
+          new ListedTask(
+              Kind.PEOPLE,
+              "Add a person to the business unit",
+              "A referral is waiting that no one can open",
+              "/people",
+              Timing.WAITING));
+    }
+    return tasks.stream();
+  }
+
+  private ListedTask toDecide(List<ReferralAccessRepository.Waiting> waiting) {
+    String first = waiting.get(0).reference();
+    Timing arrived = Timing.arrived(waiting.get(0).received());
+    if (waiting.size() == 1) {
+      return new ListedTask(
+          Kind.REFERRAL,
+          "Accept or decline a referral",
+          describe(first),
+          TaskPaths.of("referrals", first),
+          arrived);
+    }
+    int most = ReferralAccess.Tasks.COUNTED;
+    String count = waiting.size() > most ? "more than " + most : String.valueOf(waiting.size());
+    return new ListedTask(
+        Kind.REFERRAL,
+        "Accept or decline " + count + " referrals",
+        "From the public form",
+        "/referrals",
+        arrived);
+  }
+
+  /** Uses only the policy's words, because a sight of what the referrer typed has to be logged. */
+  private String describe(String reference) {
+    return request
+        .tx()
+        .repository(PublicReferralRepository.class)
+        .content(request.partnership(), reference)
+        .map(content -> ReferralCodec.read(content.answers()))
+        .map(
+            referral ->
+                new WorkListQueries(request).typeName(referral.type())
+                    + request
+                        .caller()
+                        .framework()
+                        .register()
+                        .agency(referral.agency())
+                        .map(agency -> ", from " + agency.name())
+                        .orElse(""))
+        .orElse("");
+  }
+
+  private Stream<ListedTask> accessRequests() {
+    if (!request.caller().inBusinessUnit()) {
+      return Stream.empty();
+    }
+    return new WorkListQueries(request)
+        .requests(scope).stream()
+            .map(
+                asked ->
+                    new ListedTask(
+                        Kind.ACCESS_REQUEST,
+                        "Answer " + asked.name() + "’s request for access",
+                        asked.reference(),
+                        asked.subject(),
+                        "",
+                        TaskPaths.of("cases", asked.reference(), "access"),
+                        Timing.arrived(asked.asked().start())));
+  }
+
+  private Stream<ListedTask> texts() {
+    List<DisclosureRepository.Task> texts = ReferredTextService.tasks(request);
+    if (texts.isEmpty()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new ListedTask(
+            Kind.TEXT_TO_CHECK,
+            "Check " + Plural.count(texts.size(), "shared text") + " that may identify a person",
+            "",
+            "/text-to-check",
+            request
+                .tx()
+                .repository(DisclosureRepository.class)
+                .firstRecorded(request.partnership(), texts)
+                .map(Timing::arrived)
+                .orElse(Timing.WAITING)));
+  }
+
+  private Stream<ListedTask> minutes() {
+    return MinutesService.waiting(request).stream()
+        .map(
+            minutes ->
+                new ListedTask(
+                    minutes.returned() ? Kind.RETURNED_MINUTES : Kind.MINUTES_TO_CONFIRM,
+                    minutes.returned() ? "Change the returned minutes" : "Confirm the minutes",
+                    minutes.bodyName() + ", " + minutes.startsAt().displayText(),
+                    TaskPaths.of("meetings", minutes.body(), minutes.meeting(), "minutes"),
+                    Timing.arrived(minutes.since())));
+  }
+
+  private Stream<ListedTask> publicMeetings() {
+    return MeetingPublisher.waiting(request).stream()
+        .map(
+            meeting ->
+                new ListedTask(
+                    Kind.MEETING_TO_PUBLISH,
+                    "Confirm and publish the meeting",
+                    meeting.title(),
+                    TaskPaths.of("meetings", meeting.body(), meeting.meeting(), "public"),
+                    Timing.arrived(meeting.since())));
+  }
+
+  private Stream<ListedTask> meetingRecords() {
+    return new WorkListQueries(request)
+        .recordsToConfirm().stream()
+            .map(
+                record ->
+                    new ListedTask(
+                        Kind.MEETING_RECORD,
+                        "Confirm the record of the meeting",
+                        record.reference(),
+                        "",
+                        "",
+                        TaskPaths.of(
+                            "cases",
+                            record.reference(),
+                            "history",
+                            Long.toString(record.sequence()),
+                            "meeting"),
+                        Timing.arrived(record.recorded())));
+  }
+
+  private Stream<ListedTask> learning() {
+    return SharingService.awaiting(request).stream()
+        .map(
+            item ->
+                new ListedTask(
+                    Kind.LEARNING,
+                    item.isAt(SharedLearning.Stage.PLANNED)
+                        ? "Name who will attend the learning event"
+                        : "Confirm that you have briefed your staff",
+                    item.title(),
+                    TaskPaths.of("learning", "shared", item.id()),
+                    Timing.due(item.replyBy(), LondonTime.dayOf(request.now()))));
+  }
+}

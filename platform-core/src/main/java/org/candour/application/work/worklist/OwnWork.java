@@ -1,0 +1,77 @@
+package org.candour.application.work.worklist;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.DueFilter;
+import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.domain.time.LondonTime;
+
+/** The caller's dated work: tasks in cases, recurring tasks, actions and their own reminders. */
+public final class OwnWork {
+  private final RequestContext request;
+  private final DatedWork.Own dated;
+  private final WorkListPageBuilder all;
+
+  /** Takes the result of {@link WorkListQueries#owingScope}. */
+  public OwnWork(RequestContext request, AccessScope scope) {
+    this.request = request;
+    dated = DatedWork.Own.of(request, scope);
+    all =
+        WorkListPageBuilder.of(
+            request,
+            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
+            dated,
+            new AssignedActionQuery(request));
+  }
+
+  /** Returns the first rows, with a total that is capped at {@link TaskRepository#COUNT_CAP}. */
+  public ListRows.Page<ListRows.WorkRow> first(int maximum) {
+    return all.withPersonalItems(dated.first(maximum));
+  }
+
+  /** Returns the first rows that match a filter. */
+  public ListRows.Page<ListRows.WorkRow> first(ListRows.WorkFilter.Due due, int maximum) {
+    return all.filtered(due).page(1, maximum);
+  }
+
+  /** Counts without reading any text, so that no access is logged. */
+  public long count(ListRows.WorkFilter.Due due) {
+    return all.total(due);
+  }
+
+  /** Counts the work that is due by the end of today, stopping at {@code maximum}. */
+  public int countDueByTonight(int maximum) {
+    Instant after = LondonTime.endOf(LondonTime.dayOf(request.now())).plusSeconds(1);
+    return (int)
+        Math.min(
+            maximum,
+            dated.count(DueFilter.between(Optional.empty(), Optional.of(after)), maximum)
+                + all.unworded().filter(row -> row.dueBefore().isBefore(after)).count());
+  }
+
+  /** Returns the first due date that is still to come. */
+  public Optional<Instant> nextDue() {
+    return Stream.concat(
+            dated.rows(DueFilter.all().since(request.now()), 0, 1).stream(), all.unworded())
+        .map(ListRows.WorkRow::dueBefore)
+        .filter(request.now()::isBefore)
+        .min(Comparator.naturalOrder());
+  }
+
+  public long overdueActions() {
+    return all.unworded()
+        .filter(ListRows.WorkRow::overdue)
+        .flatMap(row -> row.task().stream())
+        .filter(task -> task.kind() == ListRows.Task.Kind.ACTION)
+        .count();
+  }
+
+  public long overdueRecurringTasks() {
+    return dated.recurring().stream().filter(DueFilter.overdueAt(request.now())::matches).count();
+  }
+}

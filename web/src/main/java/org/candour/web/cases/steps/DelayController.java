@@ -1,0 +1,161 @@
+package org.candour.web.cases.steps;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.DelayCommand;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DelayKind;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Delay;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.DelayCard;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/** Records, reviews or ends the delay of a review. */
+@Path("p/{partnership}/cases/{reference}/reviews/{review}/delay")
+@Controller
+@RequestScoped
+public class DelayController extends AbstractController {
+  private static final String SELECT_CAUSE = "Select what is holding up the review";
+  private static final Control<DelayKind> CAUSE =
+      Control.choice("cause", List.of(DelayKind.values()), DelayKind::name, SELECT_CAUSE)
+          .required(SELECT_CAUSE);
+  private static final Control<String> REASON =
+      Control.narrative(DelayEvent.REASON, "The reason").required("Enter the reason for the delay");
+  private static final Control<LocalDate> SINCE =
+      Control.date("since", "The start of the delay").required("Enter the date the delay began");
+  private static final Control<LocalDate> REVIEW_BY =
+      Control.date("review-by", "The date to review the delay")
+          .required("Enter the date to review the delay");
+  private static final Control<LocalDate> ENDED =
+      Control.date("ended", "The end of the delay").required("Enter the date the delay ended");
+
+  @Inject CaseService caseService;
+
+  public record View(
+      String caption, String title, String action, String back, boolean open, List<Option> kinds) {}
+
+  @GET
+  public Response form(@PathParam("review") String review) {
+    return flow(openCase(), review).show();
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response save(@PathParam("review") String review, FormData sent) {
+    CaseView view = openCase();
+    return flow(view, review)
+        .save(
+            sent,
+            (data, options) ->
+                caseService.execute(user(), reference, command(review, data), options),
+            overview(view, review),
+            FlashMessage.RECORDED);
+  }
+
+  @GET
+  @Path("end")
+  public Response endForm(@PathParam("review") String review) {
+    CaseView view = openCase();
+    return endFlow(view, review)
+        .show(FormData.empty().with(ENDED.name(), LondonTime.dayOf(view.assessment().about())));
+  }
+
+  @POST
+  @Path("end")
+  public Response end(@PathParam("review") String review, FormData data) {
+    CaseView view = openCase();
+    return endFlow(view, review)
+        .submit(
+            data,
+            options ->
+                caseService.execute(
+                    user(), reference, new DelayCommand.EndDelay(review, ENDED.get(data)), options),
+            overview(view, review),
+            FlashMessage.RECORDED);
+  }
+
+  /** The form says which it meant, so that a second new delay cannot overwrite the first. */
+  static DelayCommand command(String review, FormData data) {
+    return data.is("do", "review")
+        ? new DelayCommand.ReviewDelay(
+            review, CAUSE.get(data), SINCE.get(data), REVIEW_BY.get(data), REASON.get(data))
+        : new DelayCommand.StartDelay(
+            review, CAUSE.get(data), SINCE.get(data), REVIEW_BY.get(data), REASON.get(data));
+  }
+
+  static FormFlow flow(CaseView view, String id) {
+    ReviewStatus review = reviewIn(view, id);
+    return page(
+            view,
+            review,
+            "cases/delay.vm",
+            review.delay().isPresent() ? "Review the delay" : "Record a delay")
+        .controls(CAUSE, REASON, SINCE, REVIEW_BY)
+        .refusalAt("reviewBy", REVIEW_BY.name())
+        .editing(
+            review
+                .delay()
+                .map(delay -> stored(delay, view.delayReason(review)))
+                .orElseGet(FormData::empty));
+  }
+
+  static FormFlow endFlow(CaseView view, String id) {
+    return page(view, reviewIn(view, id), "cases/end-delay.vm", "End the delay").controls(ENDED);
+  }
+
+  private static FormData stored(Delay delay, Optional<String> reason) {
+    FormData data =
+        FormData.empty()
+            .with(CAUSE.name(), delay.kind().name())
+            .with(REASON.name(), reason.orElse(""))
+            .with(SINCE.name(), delay.since());
+    return delay.reviewBy().map(day -> data.with(REVIEW_BY.name(), day)).orElse(data);
+  }
+
+  private static ReviewStatus reviewIn(CaseView view, String id) {
+    return view.assessment().review(id).filter(view::canDelay).orElseThrow(NotFoundException::new);
+  }
+
+  private static FormFlow page(CaseView view, ReviewStatus review, String template, String title) {
+    View page =
+        new View(
+            CaseHeader.name(view) + ", " + review.type().name(),
+            title,
+            DelayCard.url(view, review.review()),
+            overview(view, review.review()),
+            review.delay().isPresent(),
+            Stream.of(DelayKind.values())
+                .map(kind -> new Option(kind.name(), kind.label()))
+                .toList());
+    return FormFlow.of(form -> new FormPage(template, CaseHeader.subpage(view, title), page));
+  }
+
+  private static String overview(CaseView view, String review) {
+    return CaseHeader.url(view.caller(), view.reference())
+        + (view.assessment().reviews().size() > 1 ? "?review=" + Urls.encode(review) : "");
+  }
+}
