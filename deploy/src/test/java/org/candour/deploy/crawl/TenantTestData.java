@@ -338,7 +338,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
           "start-delay:since",
           "review-delay:since",
           "reviewBy",
-          "ended"
+          "end-delay:ended"
         }) {
       all.put(day, "2026-11-16");
     }
