@@ -137,7 +137,8 @@ class ComparisonTest {
                 figures(reviews(10, 2026, "none", 10), STANDARD, ReviewSummaries.Access.OPEN)))
         .map(Chart::headline)
         .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
-        .anyMatch(headline -> headline.endsWith("missed its own limit in 7 of 16 Rapid referrals"))
+        .anyMatch(
+            headline -> headline.endsWith("missed its own limit in 7 of 16 “Rapid” referrals"))
         .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 overdue in all"));
   }
 
