@@ -52,7 +52,9 @@ class NothingNamedInCodeTest {
       names.stream()
           // The shared vocabulary has this national term, which is spelt out in one place.
           .filter(
-              name -> !(file.endsWith("ReviewConcepts.java") && name.equals(ReviewConcepts.RAPID)))
+              name ->
+                  !(file.endsWith("ReviewConcepts.java")
+                      && name.equals(ReviewConcepts.ALWAYS_HELD)))
           .filter(name -> words.containsAll(List.of(name.split(" ", -1))))
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));

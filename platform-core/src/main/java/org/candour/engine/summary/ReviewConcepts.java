@@ -20,7 +20,7 @@ public final class ReviewConcepts {
   public static final String JOINT = "joint-review";
 
   /** The type that is held on every referral, to decide what follows. */
-  public static final String RAPID = "rapid review";
+  public static final String ALWAYS_HELD = "rapid review";
 
   private ReviewConcepts() {}
 }

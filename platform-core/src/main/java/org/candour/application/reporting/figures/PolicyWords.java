@@ -50,9 +50,9 @@ public record PolicyWords(Figures figures) {
     Map<String, List<CountedRow>> byNoun =
         grouped(figures.rows(Measure.DECISIONS), PolicyWords::nounOf);
     List<String> clauses = new ArrayList<>();
-    List<CountedRow> rapid = byNoun.remove(ReviewConcepts.RAPID);
+    List<CountedRow> rapid = byNoun.remove(ReviewConcepts.ALWAYS_HELD);
     if (rapid != null) {
-      clauses.add("held " + Plural.count(rapid.size(), ReviewConcepts.RAPID));
+      clauses.add("held " + Plural.count(rapid.size(), ReviewConcepts.ALWAYS_HELD));
     }
     if (!byNoun.isEmpty()) {
       clauses.add(
@@ -142,7 +142,7 @@ public record PolicyWords(Figures figures) {
   }
 
   private Share share(List<CountedRow> rows, String noun) {
-    String verb = noun.equals(ReviewConcepts.RAPID) ? "completed" : "considered";
+    String verb = noun.equals(ReviewConcepts.ALWAYS_HELD) ? "completed" : "considered";
     String work =
         rows.stream().map(CountedRow::review).allMatch(this::goesToNationalPanel)
             ? "reached the national Panel"
@@ -183,9 +183,9 @@ public record PolicyWords(Figures figures) {
    * shared term is used only where the policy's own name includes it.
    */
   private static String nounOf(ReviewSummary review) {
-    return review.concept().equals(ReviewConcepts.RAPID)
-            && review.typeName().toLowerCase(Locale.UK).contains(ReviewConcepts.RAPID)
-        ? ReviewConcepts.RAPID
+    return review.concept().equals(ReviewConcepts.ALWAYS_HELD)
+            && review.typeName().toLowerCase(Locale.UK).contains(ReviewConcepts.ALWAYS_HELD)
+        ? ReviewConcepts.ALWAYS_HELD
         : referralOf(review);
   }
 
