@@ -28,7 +28,7 @@ public record Appearance(
 
   private static final double LEAST_POINTS = 3;
 
-  /** Where the text stands on its line. */
+  /** The vertical position of the text. */
   public enum Position {
     BASELINE,
     SUPERSCRIPT,

@@ -105,7 +105,7 @@ public record PeriodReportTemplate(
     ATTENDANCE("attendance"),
     TRAINING("training"),
     AUDITS("audits"),
-    /** The board paper as it stands today, for the group that sends the report. */
+    /** The current board paper, for the group that sends the report. */
     BOARD_PAPER("board paper");
 
     private final String keyword;

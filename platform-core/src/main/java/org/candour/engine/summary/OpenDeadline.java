@@ -22,7 +22,7 @@ import org.candour.engine.validation.KnownEntry;
  * A dated deadline that has yet to be met. All its text comes from the framework.
  *
  * @param review the review that answers for it; empty if the case has none
- * @param owner the code of whoever owes it
+ * @param owner the code of the responsible party
  * @param first its date before any extension
  * @param missed the first date that its agency missed before it was given more time
  * @param dueBefore the first instant that counts as late

@@ -146,7 +146,7 @@ record SampledCase(
                         .anyMatch(attendee -> attendee.person().equals(request.person())));
   }
 
-  /** A response that another person recorded is that of whoever held the role on the day. */
+  /** A response recorded on a role's behalf belongs to its holder on that day. */
   private boolean wasRecordedForAuditor(JournalEntry entry) {
     if (entry.event() instanceof DecisionEvent.DecisionMade made
         && made.agreedBy().stream().anyMatch(each -> each.person().equals(request.person()))) {

@@ -25,7 +25,7 @@ import org.candour.domain.time.LondonTime;
  * Lists everything that is late, delayed, postponed or dropped today, whatever its year or stage.
  *
  * <p>A case in which the reader has a conflict of interest, or that they are auditing blind, is
- * neither listed nor counted. Even a row without a name would tell them how it stands.
+ * neither listed nor counted. Even a row without a name would reveal its status.
  */
 public record LateListQuery(RequestContext request) {
   private static final Set<HomeList> EVERY_LIST = Set.of(HomeList.values());
