@@ -47,6 +47,8 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
         play(
             played,
             goals,
+            // The goals are put off, so that anything that can overtake them does.
+            step -> !goals.contains(step),
             "",
             state -> {
               observer.accept(state);
@@ -69,6 +71,12 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
         .forEach(
             anchor ->
                 review.steps().stream().filter(other -> gives(other, anchor)).forEach(goals::add));
+    // These come first, because a step that is overtaken may no longer be needed.
+    Predicate<Step> startsLimit =
+        other ->
+            goals.stream()
+                .skip(1)
+                .anyMatch(goal -> goal.equals(other) || review.precedes(other.id(), goal.id()));
     for (int attempt = 0; attempt < MAX_CASES; attempt++) {
       PlayedReview played = refer(goals, limit.onlyWhen());
       review.steps().stream()
@@ -81,7 +89,8 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
               Comparator.comparing(
                   earlier -> earlier.items().isFor(StepItems.ForEach.COMPLETED_ACTION)))
           .forEach(played::giveRiseTo);
-      String refusal = play(played, goals, step.id(), state -> becomesLate(state, step, limit));
+      String refusal =
+          play(played, goals, startsLimit, step.id(), state -> becomesLate(state, step, limit));
       if (becomesLate(played, step, limit)) {
         return;
       }
@@ -126,7 +135,11 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
    * Takes open steps, except one, until none is left or a test passes. Returns the last refusal.
    */
   private String play(
-      PlayedReview played, List<Step> goals, String except, Predicate<PlayedReview> stop) {
+      PlayedReview played,
+      List<Step> goals,
+      Predicate<Step> preferred,
+      String except,
+      Predicate<PlayedReview> stop) {
     String refusal = "";
     int refusals = 0;
     for (int act = 0; act < MAX_ACTS && refusals < MAX_REFUSALS && !stop.test(played); act++) {
@@ -142,9 +155,8 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
       if (open.isEmpty()) {
         break;
       }
-      // The goals are put off, so that anything that can overtake them does.
-      List<Step> others = open.stream().filter(step -> !goals.contains(step)).toList();
-      Step step = any(others.isEmpty() || random.nextInt(4) == 0 ? open : others);
+      List<Step> first = open.stream().filter(preferred).toList();
+      Step step = any(first.isEmpty() || random.nextInt(4) == 0 ? open : first);
       List<String> reasons =
           played.take(step, outcome(step, refusals < 3 ? goals : List.of(), act < 10));
       refusals = reasons.isEmpty() ? 0 : refusals + 1;

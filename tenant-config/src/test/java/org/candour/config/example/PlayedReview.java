@@ -20,6 +20,8 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -165,12 +167,17 @@ public final class PlayedReview {
     }
   }
 
-  /** Books the meetings and sets the dates that a limit needs before it can run. */
+  /** Records the meetings, dates and delay that a limit needs before it can run. */
   public void setDatesFor(Step step, TimeLimit limit) {
     LocalDate day = run.today().plusDays(30);
     request(step);
     if (limit.shape() instanceof TimeLimitShape.SetByCase) {
       perform(new ExampleCommand.Extend(step.id(), limit.rule().id().value(), day));
+    }
+    if (limit.shape().anchors().stream()
+        .flatMap(DeadlineAnchor::parts)
+        .anyMatch(DeadlineAnchor.DelayStart.class::isInstance)) {
+      startDelay(day);
     }
     for (DeadlineAnchor anchor : limit.shape().anchors()) {
       if (anchor instanceof DeadlineAnchor.StepPlanned planned) {
@@ -196,6 +203,19 @@ public final class PlayedReview {
         }
       }
     }
+  }
+
+  private void startDelay(LocalDate reviewBy) {
+    run.submit(
+        example.when(),
+        run.businessUnitMember(),
+        List.of(
+            new DelayEvent.DelayStarted(
+                run.review(type.id()),
+                DelayKind.INQUEST,
+                run.today(),
+                reviewBy,
+                Map.of(DelayEvent.REASON, new Value.Text("Invented.")))));
   }
 
   private EngineReply attempt(
