@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Eligibility;
 import org.candour.domain.body.Exclusion;
+import org.candour.domain.form.Field;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -24,9 +25,12 @@ record EligibilityDescriber(
         .notIf()
         .forEach(
             exclusion ->
-                clauses
-                    .forKey("not if")
-                    .addStatement(exclusion.rule().orElse(rule), TOPIC, excluded(exclusion)));
+                excluded(exclusion)
+                    .forEach(
+                        statement ->
+                            clauses
+                                .forKey("not if")
+                                .addStatement(exclusion.rule().orElse(rule), TOPIC, statement)));
     if (!eligibility.questions().isEmpty()) {
       clauses.forKey("appointment asks").addStatement(rule, TOPIC, declared());
     }
@@ -38,7 +42,7 @@ record EligibilityDescriber(
   /** Describes every condition, for use where there is no rule to attach it to. */
   Stream<RuleDescription> all() {
     return Stream.concat(
-        eligibility.notIf().stream().map(this::excluded),
+        eligibility.notIf().stream().flatMap(this::excluded),
         Stream.concat(
             eligibility.questions().isEmpty() ? Stream.empty() : Stream.of(declared()),
             eligibility.by().isEmpty() ? Stream.empty() : Stream.of(appointedBy())));
@@ -49,10 +53,24 @@ record EligibilityDescriber(
     return eligibility.notIf().stream().flatMap(exclusion -> exclusion.rule().stream()).findFirst();
   }
 
-  private RuleDescription excluded(Exclusion exclusion) {
-    return exclusion
-        .describe(displayNames.declared())
-        .after("No one can be appointed " + subject + " where");
+  /** Describes an exclusion, and gives the possible answers to the choices that it depends on. */
+  private Stream<RuleDescription> excluded(Exclusion exclusion) {
+    RuleDescription barred =
+        exclusion
+            .describe(displayNames.declared())
+            .after("No one can be appointed " + subject + " where");
+    Stream<String> ids =
+        exclusion instanceof Exclusion.Declared declared
+            ? declared.when().factIds().distinct()
+            : Stream.empty();
+    List<RuleDescription> choices =
+        describe(
+            questions(ids.filter(id -> !eligibility.questions().contains(id)))
+                .filter(question -> !question.options().isEmpty()));
+    return choices.isEmpty()
+        ? Stream.of(barred)
+        : Stream.of(
+            barred, new RuleDescription("To check this, the appointment form asks:", choices));
   }
 
   private RuleDescription appointedBy() {
@@ -65,14 +83,17 @@ record EligibilityDescriber(
   }
 
   private RuleDescription declared() {
-    List<RuleDescription> questions =
-        eligibility.questions().stream()
-            .flatMap(
-                id -> Stream.ofNullable(displayNames.framework().appointmentQuestions().get(id)))
-            .map(question -> RuleDescription.of(QuestionDescriber.describeField(question)))
-            .toList();
     return new RuleDescription(
         "Before a person is appointed " + subject + ", these questions must be answered:",
-        questions);
+        describe(questions(eligibility.questions().stream())));
+  }
+
+  private Stream<Field> questions(Stream<String> ids) {
+    return ids.flatMap(
+        id -> Stream.ofNullable(displayNames.framework().appointmentQuestions().get(id)));
+  }
+
+  private static List<RuleDescription> describe(Stream<Field> questions) {
+    return questions.map(QuestionDescriber::describeField).map(RuleDescription::of).toList();
   }
 }
