@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.function.Executable;
 @DisplayName("Benchmark of the design load")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class DesignLoadBenchmark {
-  private static final List<String> STAGES = List.of("required", "aim", "overload", "baseline");
+  private static final List<String> STAGES = List.of("required", "aim", "overload");
   private static final Duration EVERY = Duration.ofSeconds(10);
   private static final double TARGET_MILLIS = 500;
   private static final double LONGEST_READ_MILLIS = 6_000;
@@ -58,12 +57,7 @@ class DesignLoadBenchmark {
   void users_act_during_reminders_packs_and_imports() throws Exception {
     assertThat(stages).as("STAGES").isSubsetOf(STAGES);
     Path home = filledHome();
-    if (!stages.equals(Set.of("baseline"))) {
-      attempt(() -> measureThisBuild(home));
-    }
-    if (stages.contains("baseline")) {
-      attempt(() -> measureBaseline(home));
-    }
+    attempt(() -> runStages(home));
     progress("finished");
     softly.assertAll();
   }
@@ -92,16 +86,14 @@ class DesignLoadBenchmark {
     return kept.isPresent() ? Files.move(home, kept.get()) : home;
   }
 
-  private void measureThisBuild(Path home) throws Exception {
-    Path dist = Path.of(System.getProperty("candour.test.dist"));
-    try (LoadedNode node = LoadedNode.start(dist, home, JobWatcher.REMINDERS_LEASE, warmUp)) {
-      prepare(node, "this build");
+  private void runStages(Path home) throws Exception {
+    try (LoadedNode node = LoadedNode.start(home, warmUp)) {
+      prepare(node);
       Instant remindersBegan;
       FutureTask<Duration> email = new FutureTask<>(node.jobs()::timeAnEmail);
       try (LoadGenerator load = startLoad(node)) {
-        LoadResult alone = warmUp(node, load);
-        Files.writeString(costFile(home), Double.toString(alone.millisPerRequest()));
-        remindersBegan = startOtherWork(node, JobWatcher.REMINDERS_LEASE);
+        warmUp(node, load);
+        remindersBegan = startOtherWork(node);
         new Thread(email).start();
         if (stages.contains("required")) {
           required(node, load);
@@ -122,12 +114,11 @@ class DesignLoadBenchmark {
     }
   }
 
-  private void prepare(LoadedNode node, String build) throws Exception {
+  private void prepare(LoadedNode node) throws Exception {
     HostedService service = node.service();
     progress(
-        "%s started in %d s, with %s partnerships and %s cases; its clock shows %s"
+        "started in %d s, with %s partnerships and %s cases; its clock shows %s"
             .formatted(
-                build,
                 service.startTime().toSeconds(),
                 service.query("select count(*) from partnership"),
                 service.query("select count(*) from review_case where not matter"),
@@ -141,10 +132,10 @@ class DesignLoadBenchmark {
   }
 
   /**
-   * Returns the last quarter of the warm-up, which gives the cost of requests alone. Later figures
+   * Prints the last quarter of the warm-up, which gives the cost of requests alone. Later figures
    * include packs, which use whatever processor time is free.
    */
-  private LoadResult warmUp(LoadedNode node, LoadGenerator load) throws Exception {
+  private void warmUp(LoadedNode node, LoadGenerator load) throws Exception {
     Reading start = node.read();
     sleep(warmUp.multipliedBy(3).dividedBy(4));
     node.jobs().pauseSweeps();
@@ -156,11 +147,10 @@ class DesignLoadBenchmark {
     sleep(warmUp.dividedBy(4));
     LoadResult alone = new LoadResult(from, node.read(), load.samples());
     alone.print(users + " users alone, at the end of the warm-up");
-    return alone;
   }
 
-  private Instant startOtherWork(LoadedNode node, String remindersLease) throws Exception {
-    Instant remindersBegan = node.jobs().startReminders(remindersLease);
+  private Instant startOtherWork(LoadedNode node) throws Exception {
+    Instant remindersBegan = node.jobs().startReminders();
     node.busy().start();
     progress("reminders, packs and imports have begun");
     return remindersBegan;
@@ -305,36 +295,6 @@ class DesignLoadBenchmark {
     double seconds = email.get().toMillis() / 1e3;
     System.out.printf("an email queued as reminders began was sent after %.0f s%n", seconds);
     softly.assertThat(seconds).as("email").isLessThan(LONGEST_JOB_WAIT_SECONDS);
-  }
-
-  /** Gives the previous release the same warm-up and load. Nothing is required of it. */
-  private void measureBaseline(Path home) throws Exception {
-    Path dist = Path.of(System.getProperty("candour.test.before"));
-    String lease = JobWatcher.RELEASED_REMINDERS_LEASE;
-    try (LoadedNode node = LoadedNode.start(dist, home, lease, warmUp)) {
-      prepare(node, "the previous release");
-      try (LoadGenerator load = startLoad(node)) {
-        double theirs = warmUp(node, load).millisPerRequest();
-        if (Files.exists(costFile(home))) {
-          double ours = Double.parseDouble(Files.readString(costFile(home)));
-          System.out.printf(
-              Locale.UK,
-              "processor time a request: %.1f ms against the previous release's %.1f, a ratio of %.2f%n",
-              ours,
-              theirs,
-              ours / theirs);
-        }
-        startOtherWork(node, lease);
-        measure(node, load, duration.dividedBy(2))
-            .print("the previous release, " + users + " users, with reminders, packs and imports");
-        System.out.println(node.busy().describe());
-      }
-    }
-  }
-
-  /** Kept with the data, so that the baseline can be measured in a later run. */
-  private static Path costFile(Path home) {
-    return home.resolve("benchmark-millis-per-request.txt");
   }
 
   private static void sleep(Duration length) throws InterruptedException {

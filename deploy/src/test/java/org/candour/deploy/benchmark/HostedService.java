@@ -152,11 +152,12 @@ record HostedService(
   }
 
   static HostedService start(Path home) throws Exception {
-    return start(Path.of(System.getProperty("candour.test.dist")), home, Map.of());
+    return start(home, Map.of());
   }
 
-  /** Starts the build in this dist directory, with these settings as well. */
-  static HostedService start(Path dist, Path home, Map<String, String> settings) throws Exception {
+  /** Starts it with these settings as well. */
+  static HostedService start(Path home, Map<String, String> settings) throws Exception {
+    Path dist = Path.of(System.getProperty("candour.test.dist"));
     MAIL_LOG.setLevel(Level.WARNING);
     GreenMail mailServer =
         new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));

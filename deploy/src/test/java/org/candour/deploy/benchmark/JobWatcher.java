@@ -17,10 +17,7 @@ import org.candour.domain.time.LondonTime;
  * observes its jobs through the database and the metrics.
  */
 record JobWatcher(HostedService service) {
-  /** The previous release sends reminders in its mail job. */
-  static final String RELEASED_REMINDERS_LEASE = "mail";
-
-  static final String REMINDERS_LEASE = "sweep reminders";
+  private static final String REMINDERS_LEASE = "sweep reminders";
 
   private static final String SIGNING = "tree-head-signing";
   private static final String HOLDER = "'benchmark'";
@@ -29,13 +26,12 @@ record JobWatcher(HostedService service) {
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
 
   /** Makes the day's reminders due again in a stopped service, and holds them back. */
-  static void resetReminders(Path home, String lease) throws Exception {
+  static void resetReminders(Path home) throws Exception {
     HostedService.whileStopped(
         home,
         "delete from outbox where " + REMINDER,
         "delete from lease",
-        "insert into lease values ('%s', %s, '2999-01-01')".formatted(lease, HOLDER),
-        // last, because data that an earlier release filled has no such table
+        "insert into lease values ('%s', %s, '2999-01-01')".formatted(REMINDERS_LEASE, HOLDER),
         "delete from job_visit where job = 'reminders'");
   }
 
@@ -59,9 +55,12 @@ record JobWatcher(HostedService service) {
   }
 
   /** Gives up the leases, and returns the service's time once it has begun the reminders. */
-  Instant startReminders(String lease) throws Exception {
+  Instant startReminders() throws Exception {
     service.query("delete from lease where holder = " + HOLDER);
-    await("reminders begin", LONGEST_WAIT, () -> count("lease where name = '" + lease + "'") > 0);
+    await(
+        "reminders begin",
+        LONGEST_WAIT,
+        () -> count("lease where name = '" + REMINDERS_LEASE + "'") > 0);
     return service.now();
   }
 

@@ -49,11 +49,6 @@ record LoadResult(Reading from, Reading to, List<Sample> samples) {
     return samples.stream().flatMap(sample -> sample.error().stream()).limit(10).toList();
   }
 
-  /** Returns the processor time of the service and the database, without the JIT compiler's. */
-  double millisPerRequest() {
-    return perRequest(used().jvm() + used().database());
-  }
-
   private ProcessorClock.Times used() {
     return to.times().minus(from.times());
   }

@@ -19,7 +19,7 @@ import org.candour.deploy.benchmark.LoadResult.Reading;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.persistence.CloseableStore;
 
-/** A build of the service that is ready for the design load, with its reminders held back. */
+/** A node that is ready for the design load, with its reminders held back. */
 final class LoadedNode implements AutoCloseable {
   /** A partnership's first user is in the business unit, and the others take these in turn. */
   private static final List<String> PARTNERS = List.of("tom-ferris", "imran-qureshi", "priya-nair");
@@ -39,12 +39,11 @@ final class LoadedNode implements AutoCloseable {
   }
 
   /** After a short warm-up the signing interval is shorter too, so that signing is measured. */
-  static LoadedNode start(Path dist, Path home, String remindersLease, Duration warmUp)
-      throws Exception {
-    JobWatcher.resetReminders(home, remindersLease);
+  static LoadedNode start(Path home, Duration warmUp) throws Exception {
+    JobWatcher.resetReminders(home);
     long signing = Math.min(SIGNING_SECONDS, warmUp.toSeconds() + 60);
     return new LoadedNode(
-        HostedService.start(dist, home, Map.of("CANDOUR_HEADS_SECONDS", Long.toString(signing))));
+        HostedService.start(home, Map.of("CANDOUR_HEADS_SECONDS", Long.toString(signing))));
   }
 
   /** Signs the users in, prepares the first pack, and waits until the node has signed its heads. */
