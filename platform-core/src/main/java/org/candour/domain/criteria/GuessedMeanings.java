@@ -120,7 +120,8 @@ public final class GuessedMeanings {
       Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
 
   private static final int MOST_REMEMBERED = 10_000;
-  private static final Map<String, Meaning> REMEMBERED = new ConcurrentHashMap<>();
+  private static final Map<String, Meaning> FOUND_BY_ID = new ConcurrentHashMap<>();
+  private static final Map<String, Meaning> FOUND_BY_WORD = new ConcurrentHashMap<>();
 
   private record Guess(Meaning meaning, Pattern id) {}
 
@@ -132,13 +133,17 @@ public final class GuessedMeanings {
 
   /** Returns the meaning of a stored answer, which may belong to one of the service's own forms. */
   public static Meaning ofId(String id) {
-    Meaning meaning = REMEMBERED.get(id);
+    return remembered(FOUND_BY_ID, BY_ID, id);
+  }
+
+  private static Meaning remembered(Map<String, Meaning> found, List<Guess> guesses, String id) {
+    Meaning meaning = found.get(id);
     if (meaning == null) {
-      meaning = first(BY_ID, id);
-      if (REMEMBERED.size() >= MOST_REMEMBERED) {
-        REMEMBERED.clear();
+      meaning = first(guesses, id);
+      if (found.size() >= MOST_REMEMBERED) {
+        found.clear();
       }
-      REMEMBERED.put(id, meaning);
+      found.put(id, meaning);
     }
     return meaning;
   }
@@ -147,7 +152,7 @@ public final class GuessedMeanings {
   public static Meaning ofText(String id) {
     Meaning meaning = ofId(id);
     boolean open = meaning == Meaning.UNKNOWN || meaning == Meaning.DEATH;
-    return open && !isHarmless(id) ? first(BY_WORD, id) : meaning;
+    return open && !isHarmless(id) ? remembered(FOUND_BY_WORD, BY_WORD, id) : meaning;
   }
 
   /** Returns the meaning of a question that takes a narrative. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
@@ -40,10 +41,13 @@ public record CaseIdentifiers(
     Set<String> references,
     RestrictedWords restricted) {
 
+  private static final List<String> SCHOOL_WORDS =
+      List.of("School", "Academy", "Nursery", "College", "Primary", "Pre-school");
+
   /** A school named in running text, such as "St Anne's Primary School". */
   private static final Pattern SCHOOL_IN_TEXT =
       Pattern.compile(
-          "\\b(?:\\p{Lu}[\\p{L}’'-]{1,30} ){1,5}(?:School|Academy|Nursery|College|Primary|Pre-school)\\b");
+          "\\b(?:\\p{Lu}[\\p{L}’'-]{1,30} ){1,5}(?:" + String.join("|", SCHOOL_WORDS) + ")\\b");
 
   private static final Pattern SENTENCE_OPENING =
       Pattern.compile(
@@ -98,7 +102,8 @@ public record CaseIdentifiers(
       meanings.in(event).forEach(answers::add);
       agenciesIn(event)
           .flatMap(id -> Stream.ofNullable(agencies.get(id)))
-          .filter(agency -> agency.isOrganisation() || SCHOOL_IN_TEXT.matcher(agency.name()).find())
+          .filter(
+              agency -> agency.isOrganisation() || schoolsIn(agency.name()).findAny().isPresent())
           .forEach(agency -> found.schools.add(agency.name().replaceFirst(" \\(.*\\)$", "")));
     }
     answers.forEach(found::add);
@@ -262,9 +267,7 @@ public record CaseIdentifiers(
   private void add(AnswerMeanings.Answer answer) {
     Meaning meaning = answer.meaning();
     if (answer.value() instanceof Value.Text text) {
-      SCHOOL_IN_TEXT
-          .matcher(text.text())
-          .results()
+      schoolsIn(text.text())
           .forEach(school -> schools.add(SENTENCE_OPENING.matcher(school.group()).replaceAll("")));
       addText(meaning, text.text().replace(Value.Erased.MARKER, "").strip());
     } else if (meaning == Meaning.SUBJECT_DEATH || meaning == Meaning.DEATH) {
@@ -272,6 +275,13 @@ public record CaseIdentifiers(
     } else if (meaning == Meaning.SUBJECT_BIRTH || meaning == Meaning.BIRTH) {
       answer.value().knownDay().ifPresent(births::add);
     }
+  }
+
+  /** The pattern is slow, and most text has none of its words. */
+  private static Stream<MatchResult> schoolsIn(String text) {
+    return SCHOOL_WORDS.stream().anyMatch(text::contains)
+        ? SCHOOL_IN_TEXT.matcher(text).results()
+        : Stream.empty();
   }
 
   private void addText(Meaning meaning, String text) {

@@ -34,6 +34,16 @@ final class DatePatterns {
         Pattern.compile(forms + monthOfBirth(date.first()), Pattern.CASE_INSENSITIVE));
   }
 
+  /**
+   * Rules out most text without compiling a pattern. Every form has the year's last two digits or
+   * the month's name.
+   */
+  static boolean mayBeIn(String upperCase, PartialDate date) {
+    LocalDate day = date.first();
+    return upperCase.contains(Integer.toString(day.getYear() % 100))
+        || upperCase.contains(day.getMonth().name().substring(0, 3));
+  }
+
   /** Returns the pattern for the day itself, and not for its month. */
   static Pattern ofDay(LocalDate day) {
     return Pattern.compile(whole(day), Pattern.CASE_INSENSITIVE);

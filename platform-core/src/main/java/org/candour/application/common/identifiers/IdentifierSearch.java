@@ -7,7 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +23,8 @@ import org.candour.engine.matching.WordIndex;
 public final class IdentifierSearch {
   private static final int SHORTEST_MISSPELT = 6;
   private static final Pattern CAPITALISED = Pattern.compile("\\p{Lu}\\p{L}{4,40}");
+  private static final Pattern DESCRIPTION = Pattern.compile("(A|An|The) \\p{Ll}.*");
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final int SHORTEST_PART_IN_ADDRESS = 5;
   static final int SHORTEST_NAME_IN_WORD = 7;
 
@@ -35,6 +39,8 @@ public final class IdentifierSearch {
   private final Set<String> asideWords = new LinkedHashSet<>();
 
   private final Map<Pattern, IdentifierKind> patterns = new LinkedHashMap<>();
+  private final List<Map.Entry<PartialDate, IdentifierKind>> dates = new ArrayList<>();
+  private final Map<PartialDate, Optional<Pattern>> datePatterns = new ConcurrentHashMap<>();
 
   public IdentifierSearch(CaseIdentifiers identifiers) {
     identifiers.names().forEach(this::addName);
@@ -50,7 +56,18 @@ public final class IdentifierSearch {
   }
 
   private void addDate(PartialDate day, IdentifierKind kind) {
-    DatePatterns.of(day).ifPresent(pattern -> patterns.put(pattern, kind));
+    dates.add(Map.entry(day, kind));
+  }
+
+  private Stream<Hit> datesIn(String text) {
+    String upperCase = text.toUpperCase(Locale.ROOT);
+    return dates.stream()
+        .filter(date -> DatePatterns.mayBeIn(upperCase, date.getKey()))
+        .flatMap(
+            date ->
+                datePatterns.computeIfAbsent(date.getKey(), DatePatterns::of).stream()
+                    .flatMap(pattern -> pattern.matcher(text).results())
+                    .map(at -> new Hit(at.start(), at.end(), date.getValue())));
   }
 
   /**
@@ -59,9 +76,9 @@ public final class IdentifierSearch {
    */
   static List<String> partsOf(String name) {
     String named =
-        name.matches("(A|An|The) \\p{Ll}.*") ? name.replaceAll("^\\w+| \\p{Ll}\\S*", "") : name;
+        DESCRIPTION.matcher(name).matches() ? name.replaceAll("^\\w+| \\p{Ll}\\S*", "") : name;
     return PersonName.sought(named).parts().stream()
-        .filter(part -> !PersonName.NOT_NAMES.contains(part) && !part.matches("\\d+"))
+        .filter(part -> !PersonName.NOT_NAMES.contains(part) && !NUMBER.matcher(part).matches())
         .toList();
   }
 
@@ -132,6 +149,7 @@ public final class IdentifierSearch {
                 .matcher(text)
                 .results()
                 .forEach(at -> hits.add(new Hit(at.start(), at.end(), kind))));
+    datesIn(text).forEach(hits::add);
     CAPITALISED
         .matcher(text)
         .results()

@@ -71,6 +71,9 @@ public record PersonName(List<String> words) {
 
   /** Returns the words that {@link #sought} drops, any of which may still be a name. */
   static List<String> asideWords(String typed) {
+    if (!ASIDE.matcher(typed).find()) {
+      return List.of();
+    }
     List<String> kept = sought(typed).words();
     return of(typed).parts().stream()
         .filter(word -> !kept.contains(word) && !NOT_NAMES.contains(word))

@@ -35,7 +35,11 @@ import org.candour.web.common.form.Question;
  * The form for a case's facts. It is prefilled with the known values, and only changes are
  * recorded.
  */
-record FactsForm(CaseView view, FormData formData) {
+record FactsForm(CaseView view, FormData formData, List<Field> fields) {
+  FactsForm(CaseView view, FormData formData) {
+    this(view, formData, fieldsOf(view, formData));
+  }
+
   FormFlow flow() {
     return FormFlow.of(form -> page(form.errors()))
         .check(data -> errors())
@@ -59,7 +63,7 @@ record FactsForm(CaseView view, FormData formData) {
   }
 
   /** Another type's fact is included only if it has an answer, stored or sent. */
-  private List<Field> fields() {
+  private static List<Field> fieldsOf(CaseView view, FormData formData) {
     Set<String> foreign =
         FactUse.foreignTo(
             view.assessment().reviews().stream().map(ReviewStatus::type).toList(),
@@ -68,16 +72,16 @@ record FactsForm(CaseView view, FormData formData) {
         .filter(
             fact ->
                 !foreign.contains(fact.id())
-                    || known().containsKey(fact.id())
+                    || view.assessment().facts().values().containsKey(fact.id())
                     || !ParsedField.of(FormAnswers.FACT + fact.id(), fact, formData)
                         .equals(ParsedField.empty()))
-        .filter(fact -> fact.meaning() != Meaning.DELAYED || isTested(fact))
+        .filter(fact -> fact.meaning() != Meaning.DELAYED || isTested(fact, view))
         .map(new SubjectStorage(view)::labelled)
         .toList();
   }
 
   /** A delay has its own page, but a step that tests the fact waits until it is answered. */
-  private boolean isTested(Field fact) {
+  private static boolean isTested(Field fact, CaseView view) {
     return view.assessment().all().stream()
         .flatMap(review -> review.type().steps().stream())
         .flatMap(step -> step.guard().onlyWhen().stream())
@@ -135,9 +139,10 @@ record FactsForm(CaseView view, FormData formData) {
 
   private DateWarnings dateWarnings() {
     Map<String, Value> all = new HashMap<>(known());
-    all.putAll(changed());
+    Map<String, Value> changed = changed();
+    all.putAll(changed);
     return new DateWarnings(
-        FormAnswers.FACT, view.framework(), new Facts(all), changed().keySet(), formData);
+        FormAnswers.FACT, view.framework(), new Facts(all), changed.keySet(), formData);
   }
 
   private FieldError atControl(Reason reason) {
