@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.user;
 import static org.candour.deploy.publication.PublishingCase.done;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.common.command.AccessCommand;
@@ -89,6 +93,38 @@ class LateListTest {
         .noneMatch(item -> item.kind() == Kind.REVIEW);
     assertThat(list(MEMBER).counts()).isEqualTo(list.counts());
     assertThat(fixture.casework.late().list(user("mk-together", "nina-calloway"))).isEmpty();
+  }
+
+  @Test
+  void skips_the_cases_that_are_on_time_and_no_others() throws Exception {
+    for (int days : List.of(0, 1, 6, 60)) {
+      advance(days);
+      executeSql("update case_summary set counted_tag = null");
+      LateList skipping = list(UNIT);
+      int read = casesRead();
+      executeSql("update case_summary set on_time_until = null");
+      assertThat(list(UNIT)).isEqualTo(skipping);
+      assertThat(casesRead()).isGreaterThan(read);
+    }
+  }
+
+  private void executeSql(String sql) throws SQLException {
+    try (Connection connection = fixture.installation.database().connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private int casesRead() {
+    return fixture
+        .casework
+        .late()
+        .queries()
+        .read(
+            UNIT,
+            request ->
+                new ReviewSummaryQuery(request).readUnfinished(Set.of(), false).cases().size())
+        .orElseThrow();
   }
 
   @Test

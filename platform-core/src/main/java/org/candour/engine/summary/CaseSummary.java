@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.domain.time.DueDates;
+import org.candour.domain.time.LondonTime;
 
 /**
  * The summaries of a case's reviews, with what is needed to tell who may open them.
@@ -30,6 +32,32 @@ public record CaseSummary(
 
   public boolean hasExpired(Instant now) {
     return expires.filter(end -> !now.isBefore(end)).isPresent();
+  }
+
+  /** Whether any of its work is delayed, postponed or dropped. */
+  public boolean hasSlipped() {
+    return reviews.stream().anyMatch(review -> review.delay().isPresent())
+        || deadlines.stream().anyMatch(due -> due.dates().isPostponed())
+        || openActionDates().anyMatch(DueDates::isPostponed)
+        || actions().anyMatch(action -> action.dropped().isPresent());
+  }
+
+  /** Returns the first instant at which any of its outstanding work is, or could be, late. */
+  public Optional<Instant> lateFrom() {
+    return Stream.of(
+            expires.stream(),
+            deadlines.stream().map(OpenDeadline::dueBefore),
+            openActionDates().map(dates -> LondonTime.endOf(dates.binding())))
+        .flatMap(instants -> instants)
+        .min(Comparator.naturalOrder());
+  }
+
+  private Stream<ActionSummary> actions() {
+    return reviews.stream().flatMap(review -> review.actions().stream());
+  }
+
+  private Stream<DueDates> openActionDates() {
+    return actions().filter(ActionSummary::isOpen).flatMap(action -> action.dates().stream());
   }
 
   /** Whether nothing is outstanding, so that only a new entry can change what is counted. */

@@ -87,7 +87,7 @@ public record ReviewSummaryQuery(RequestContext request) {
    */
   public UnfinishedWork readUnfinished(Set<String> excluded, boolean withHistory) {
     List<SummaryRepository.CaseAndSummary> found =
-        repository().withUnfinishedWork(request.partnership()).stream()
+        repository().possiblyLate(request.partnership(), request.now()).stream()
             .filter(each -> !excluded.contains(each.inCase().id()))
             .toList();
     Map<String, CaseSummary> cases = current(found, summary -> !summary.hasExpired(request.now()));
