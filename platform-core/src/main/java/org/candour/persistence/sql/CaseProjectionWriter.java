@@ -110,7 +110,9 @@ record CaseProjectionWriter(Sql sql) {
     } else {
       reviews.upsert(partnership, row, projection.progress().reviews());
     }
-    if ((changed & TASKS) != 0) {
+    // When a person leaves, release 1.0.0 changes the tasks but not their digest. Naming a
+    // successor changes access.
+    if ((changed & (TASKS | ACCESS)) != 0) {
       new SqlTaskRepository(sql).derive(partnership, row.id(), projection.progress().tasks());
     }
   }
