@@ -4,7 +4,7 @@ alter table review_case
   add column listing mediumblob null invisible,
   add column projected_until datetime(6) null invisible,
   add key review_case_projected_until (partnership, projected_until),
-  add key review_case_next_due (partnership, next_due_at);
+  add key review_case_next_due (partnership, next_due_at, derived);
 
 -- Finds a person's cases without visiting the others.
 alter table case_party add key case_party_party (partnership, party, case_id, valid_until);

@@ -164,8 +164,8 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
   public List<End> ends(PartnershipId partnership) {
     return sql.query(
         "select e.subject, e.place, e.hash from (select subject, max(place) as place"
-            + " from journal_entry force index (primary) where partnership = ? group by subject) m"
-            + " straight_join journal_entry e on e.subject = m.subject and e.place = m.place"
+            + " from journal_entry force index (journal_entry_hash) where partnership = ? group by subject) m"
+            + " straight_join journal_entry e force index (journal_entry_hash) on e.subject = m.subject and e.place = m.place"
             + " where e.partnership = ? order by m.subject",
         row -> new End(row.getString(1), row.getLong(2), ByteString.of(row.getBytes(3))),
         List.of(partnership.value(), partnership.value()));

@@ -147,8 +147,7 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
   public void catchUp(Store.Tx tx, List<List<String>> changed, UnaryOperator<List<String>> erased)
       throws IOException {
     Contents contents = read();
-    Set<List<Object>> known =
-        contents.protections().stream().map(LoggedProtection::id).collect(Collectors.toSet());
+    List<LoggedProtection> unmatched = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     for (List<String> subjects : contents.isComplete() ? changed : List.of(List.<String>of())) {
       lines.addAll(erased.apply(subjects));
@@ -158,6 +157,14 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
                   tx.journals()
                       .valuesAt(partnership, Map.of(entry.subject(), Set.of(entry.sequence()))))
           .stream()
+          .filter(logged -> !contents.lines().contains(logged.line()))
+          .forEach(unmatched::add);
+    }
+    // Usually every line is there, and the log need not be parsed.
+    if (!unmatched.isEmpty()) {
+      Set<List<Object>> known =
+          contents.protections().stream().map(LoggedProtection::id).collect(Collectors.toSet());
+      unmatched.stream()
           .filter(logged -> !known.contains(logged.id()))
           .forEach(logged -> lines.add(logged.line()));
     }

@@ -23,10 +23,10 @@ import org.candour.proof.ByteString;
  * are in the {@link AssessmentCache}.
  */
 final class CaseJournalCache {
-  private static final long MAX_BYTES = 36L << 20;
+  private static final int MIN_MEGABYTES = 36;
 
   private final BoundedCache<PartnershipData.StoredJournal> kept =
-      SharedJournalCache.storage(MAX_BYTES);
+      SharedJournalCache.storage(BoundedCache.shareOfHeap(MIN_MEGABYTES));
   private final SharedJournalCache byLastEntry = new SharedJournalCache(kept);
 
   /** Returns a case's journal, without personal values, at least as recent as the given row. */

@@ -184,6 +184,22 @@ public final class CaseLoader {
         rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadBatch);
   }
 
+  /** Returns the identifiers of one case or matter, without checking access. */
+  public CaseIdentifiers identifiersOf(CaseRow row) {
+    if (written.contains(row.id())) {
+      return identifiersIn(row, file(row).journal());
+    }
+    return identifiers
+        .get(partnership, row.id(), row.tag(), policies())
+        .orElseGet(() -> keepIdentifiers(row, file(row)));
+  }
+
+  private CaseIdentifiers keepIdentifiers(CaseRow row, CaseFile caseFile) {
+    CaseIdentifiers found = identifiersIn(row, caseFile.journal());
+    identifiers.put(partnership, row.id(), row.tag(), policies(), found);
+    return found;
+  }
+
   /** Returns the identifiers of every case and matter, without checking access. */
   public Map<CaseRow, CaseIdentifiers> allIdentifiers() {
     Map<CaseRow, CaseIdentifiers> all = new LinkedHashMap<>();
@@ -197,9 +213,7 @@ public final class CaseLoader {
     List<StoredCase> loaded = inBatches(missing);
     for (int i = 0; i < missing.size(); i++) {
       CaseRow row = missing.get(i);
-      CaseIdentifiers found = identifiersIn(row, loaded.get(i).caseFile().journal());
-      all.put(row, found);
-      identifiers.put(partnership, row.id(), row.tag(), policies(), found);
+      all.put(row, keepIdentifiers(row, loaded.get(i).caseFile()));
     }
     return all;
   }

@@ -43,7 +43,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     for (OutboxRow row : rows) {
       Optional<CaseRow> caseRow = context.tx().cases().byId(context.partnership(), row.subject());
       if (caseRow.isPresent()) {
-        CaseFile caseFile = data.cases().load(caseRow.get(), context.now()).caseFile();
+        CaseFile caseFile = data.cases().file(caseRow.get());
         members.removeAll(Engine.access(caseFile).excluded().keySet());
         entries.addAll(caseFile.journal());
       } else if (MailKind.of(row.kind()) == MailKind.INVITED) {

@@ -30,8 +30,7 @@ final class QuoteCheck {
                 search(
                     own,
                     SearchScope.of(
-                        Map.of(row, cases.identifiersIn(row, cases.file(row).journal())),
-                        SearchScope.Others.NONE)));
+                        Map.of(row, cases.identifiersOf(row)), SearchScope.Others.NONE)));
     if (!typed.isEmpty()) {
       search(typed, SearchScope.of(Map.of(), others));
     }
