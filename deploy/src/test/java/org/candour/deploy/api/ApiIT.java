@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -1027,6 +1029,19 @@ class ApiIT {
         earlier, team.getWith(mine, "Candour-Description", "2026-12-30").body().get("due"));
     assertFalse(earlier.isEmpty());
     earlier.forEach(row -> assertTrue(row.get("mine").asBoolean()));
+  }
+
+  @Test
+  void a_released_client_gets_the_board_paper_of_the_reporting_year() throws Exception {
+    assertTrue(boardPaper("2026-12-30").contains("The year 20"));
+    assertFalse(boardPaper("2026-12-31").contains("The year 20"));
+  }
+
+  private String boardPaper(String version) throws Exception {
+    HttpRequest request =
+        team.request(MK + "/overview/word").header("Candour-Description", version).build();
+    return WordXml.of(
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofByteArray()).body());
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -525,10 +526,21 @@ final class ListComparison {
     overview.totals().stream()
         .filter(total -> total.measure() == Measure.ACTIONS_OVERDUE)
         .forEach(total -> overdueActions(total.count()));
-    // an item that leads only to the late list names no more than that list, which every member
-    // sees
+    // Every member sees the late list, and an action's owner sees it without opening its case.
+    Set<String> allowed = new HashSet<>(Set.of("overview#late"));
+    for (JournalSight sight : sights) {
+      sight
+          .actions()
+          .forEach(
+              action ->
+                  allowed.add(
+                      "cases/"
+                          + sight.state.reference()
+                          + "/actions/"
+                          + ActionView.number(action.action())));
+    }
     List<BoardOverview.Item> waiting =
-        overview.waiting().stream().filter(item -> !item.path().equals("overview#late")).toList();
+        overview.waiting().stream().filter(item -> !allowed.contains(item.path())).toList();
     String everything = line(waiting, overview.changes(), overview.topics().liveReviews().rows());
     LocalDate since = LondonTime.dayOf(now).minusDays(DAYS_OF_CHANGES_IN_OVERVIEW);
     boolean openActions = false;

@@ -3,13 +3,9 @@ package org.candour.deploy.stories;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import org.candour.deploy.api.WordXml;
 import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 
@@ -126,18 +122,7 @@ class ChairIT extends AbstractUserStory {
     karen.presses("Confirm the minutes");
     karen.reads("You have confirmed the minutes");
     assertTrue(read(karen.downloads("Minutes (PDF)")).contains("Colin West joined late."));
-    assertTrue(readWord(karen.downloads("Minutes (Word)")).contains("Colin West joined late."));
-  }
-
-  /** Returns the raw text of a Word document. */
-  private static String readWord(byte[] file) throws IOException {
-    try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(file))) {
-      ZipEntry part = parts.getNextEntry();
-      while (!part.getName().equals("word/document.xml")) {
-        part = parts.getNextEntry();
-      }
-      return new String(parts.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    assertTrue(WordXml.of(karen.downloads("Minutes (Word)")).contains("Colin West joined late."));
   }
 
   private static void isToldWhenTheAttendanceWasWrong(
