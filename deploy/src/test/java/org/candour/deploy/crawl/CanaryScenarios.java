@@ -608,7 +608,7 @@ final class CanaryScenarios {
     sandbox.onCase(
         UNIT,
         "{'do': 'open-review', 'type': 'death-notice', 'agency': 'police-force', 'facts':"
-            + " {'looked-after': true}, 'answers': {'circumstances': '$OTHER_REVIEW_NARRATIVE'}}");
+            + " {'looked-after': true}, 'answers': {'what-happened': '$OTHER_REVIEW_NARRATIVE'}}");
     publishAndWithdraw(sandbox);
     sandbox.remember("review", "review-2");
     sandbox.remember("step", "second-view");

@@ -68,6 +68,7 @@ class PanelMemberIT extends AbstractUserStory {
   private void readsThePack(StoryUser susan) throws IOException {
     job("Read the papers");
     susan.opens(susan.url());
+    susan.followsTo("/packs/1");
     susan.waitsFor("Contents");
     susan.reads("What information does your agency hold?", "Invented words.");
     job("");
