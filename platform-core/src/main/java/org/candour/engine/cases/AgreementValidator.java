@@ -58,6 +58,19 @@ record AgreementValidator(
 
   private Reason notAMember() {
     String bodyName = bodies().map(Owner::displayText).findFirst().orElse("");
+    // An answer that comes with the agreement can change who settles a disagreement.
+    Optional<Owner> settler =
+        status
+            .escalationPosition()
+            .flatMap(position -> position.settles(context.assessment().facts()));
+    if (bodyName.isEmpty() && agreement.act() == Agreed.Act.SETTLE && settler.isPresent()) {
+      return Reason.integrity(
+              "act",
+              "With these case details, "
+                  + settler.get().displayText()
+                  + " settles this disagreement.")
+          .withRemedy("Check your answers, or ask them to settle it.");
+    }
     return bodyName.isEmpty()
         ? Reason.integrity(
                 "act",
