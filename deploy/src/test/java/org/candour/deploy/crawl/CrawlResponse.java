@@ -39,6 +39,9 @@ record CrawlResponse(int status, String head, String body) {
   private static final Pattern TIME_OF_DAY =
       Pattern.compile("(?<=\\d{4} at )(\\d{1,2}(:\\d{2})?[ap]m|midday)");
 
+  private static final Pattern PRACTICE_CLOCK =
+      Pattern.compile("(Nothing here is real[.] It is )[^.]+");
+
   private static final Pattern KEY =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
 
@@ -80,7 +83,10 @@ record CrawlResponse(int status, String head, String body) {
 
   /** Returns the response without its timestamps and freshly generated form keys. */
   CrawlResponse normalised() {
-    String text = status == 422 ? TIME_OF_DAY.matcher(body).replaceAll("a time") : body;
+    String text =
+        status == 422
+            ? TIME_OF_DAY.matcher(body).replaceAll("a time")
+            : PRACTICE_CLOCK.matcher(body).replaceAll("$1a time");
     return new CrawlResponse(status, normalised(head), normalised(text));
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.candour.deploy.api.WordXml;
 import org.candour.deploy.browser.BrowserUser;
@@ -59,10 +60,21 @@ class ChairIT extends AbstractUserStory {
     david.follows("Settle the disagreement");
     david.reads("Each member responds here");
     david.chooses("nfa");
-    david.untracked().answersTheRest();
+    answersTheQuestions(david);
     david.presses("Record");
-    david.followsTo("/history");
+    david.readsNothingOf("There is a problem");
+    david.opensTab("History");
     david.reads("Individual agreement by one member");
+  }
+
+  /** Another chair would settle it if the death were related to domestic abuse. */
+  private static void answersTheQuestions(StoryUser member) {
+    for (String fact : List.of("died", "rough-sleeping", "domestic-death")) {
+      if (member.page().locator("[name='answer-" + fact + "']:visible").count() > 0) {
+        member.answers("answer-" + fact, "no");
+      }
+    }
+    member.untracked().answersTheRest();
   }
 
   private static void seesWhoIsMissing(StoryUser karen, String meeting) {
@@ -89,7 +101,7 @@ class ChairIT extends AbstractUserStory {
     karen.presses("Save attendance");
     karen.answers("option", "nfa");
     karen.reads("Quorate for item", "This decision settles the disagreement");
-    karen.untracked().answersTheRest();
+    answersTheQuestions(karen);
     karen.presses("Record the decision");
     karen.reads("The decision has been recorded");
   }

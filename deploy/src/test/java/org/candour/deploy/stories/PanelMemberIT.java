@@ -32,7 +32,7 @@ class PanelMemberIT extends AbstractUserStory {
     moved(grace, meeting);
     comesAfterAll(susan, meeting, invited);
     StorySetup.decides(grace, meeting, "cle");
-    saysThatHerVoteIsRight(susan, StorySetup.reference(aCase));
+    saysThatHerVoteIsRight(susan, aCase);
   }
 
   private VEvent isInvited(StoryUser susan, String meeting) throws Exception {
@@ -109,9 +109,10 @@ class PanelMemberIT extends AbstractUserStory {
     susan.reads("Your reply has been recorded");
   }
 
-  private static void saysThatHerVoteIsRight(StoryUser susan, String reference) {
-    susan.goesHome();
-    susan.follows("record of the meeting on case " + reference);
+  private static void saysThatHerVoteIsRight(StoryUser susan, String aCase) {
+    susan.opens(aCase);
+    susan.opensTab("History");
+    susan.followsTo("/meeting");
     susan.reads("Collaborative Learning Exercise", "Susan Bright");
     susan.answers("answer", "right");
     susan.presses("Record");

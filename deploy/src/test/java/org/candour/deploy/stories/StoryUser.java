@@ -197,7 +197,8 @@ final class StoryUser {
 
   /** Asserts that the page does not contain the text. */
   void readsNothingOf(String text) {
-    assertTrue(!page.locator("main").innerText().contains(text), page.url());
+    String shown = page.locator("main").innerText();
+    assertTrue(!shown.contains(text), page.url() + "\n" + shown);
   }
 
   /** Reloads the page until it contains the text, unless it refreshes itself. */
