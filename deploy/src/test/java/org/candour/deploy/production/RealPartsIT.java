@@ -78,7 +78,7 @@ class RealPartsIT {
     ann.signsOutEverywhere(BOB);
     bob.mustGiveCredentialsAgain();
     Map<String, byte[]> exported = ann.exports(aCase);
-    Map<String, byte[]> objects = store.objects(FIRST_BUCKET);
+    Map<String, byte[]> objects = filesIn(FIRST_BUCKET);
     assertThat(new String(exported.get("journal.jsonl"), UTF_8).lines()).hasSizeGreaterThan(5);
 
     Path backup = backUp();
@@ -100,7 +100,7 @@ class RealPartsIT {
     for (String name : FILES.keySet()) {
       assertThat(annAgain.downloads(aCase, name)).as(name).isEqualTo(FILES.get(name));
     }
-    assertThat(store.objects(SECOND_BUCKET)).containsExactlyInAnyOrderEntriesOf(objects);
+    assertThat(filesIn(SECOND_BUCKET)).containsExactlyInAnyOrderEntriesOf(objects);
     annAgain.opensAccountPages(release.settings().get("CANDOUR_SIGN_IN_ACCOUNT_PAGE"));
     annAgain.signsOut();
   }
@@ -151,6 +151,13 @@ class RealPartsIT {
     // An imported user lacks the role that opens the account pages.
     String role = keycloak.admin("GET", "/roles/default-roles-candour", "").toString();
     keycloak.admin("POST", "/users/" + ANN + "/role-mappings/realm", "[" + role + "]");
+  }
+
+  /** Leaves out the mark that a running service rewrites every minute. */
+  private Map<String, byte[]> filesIn(String bucket) throws Exception {
+    Map<String, byte[]> objects = new HashMap<>(store.objects(bucket));
+    objects.keySet().removeIf(key -> key.startsWith("health-check/"));
+    return objects;
   }
 
   private void useStorage(String newBucket) {

@@ -63,7 +63,7 @@ class ChairIT extends AbstractUserStory {
     answersTheQuestions(david);
     david.presses("Record");
     david.readsNothingOf("There is a problem");
-    david.opensTab("History");
+    david.followsTo("/history");
     david.reads("Individual agreement by one member");
   }
 

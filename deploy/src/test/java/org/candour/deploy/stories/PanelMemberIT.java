@@ -111,8 +111,8 @@ class PanelMemberIT extends AbstractUserStory {
 
   private static void saysThatHerVoteIsRight(StoryUser susan, String aCase) {
     susan.opens(aCase);
-    susan.opensTab("History");
-    susan.followsTo("/meeting");
+    susan.followsTo("/history");
+    susan.follows("Is this right?");
     susan.reads("Collaborative Learning Exercise", "Susan Bright");
     susan.answers("answer", "right");
     susan.presses("Record");
