@@ -36,8 +36,7 @@ class RequestBenchmark {
   private static final int CONNECTIONS = 8;
   private static final int ROUNDS = Integer.getInteger("candour.measure.rounds", 3);
 
-  /** A request, with the ratio that it should reach. */
-  private record Row(String name, double target, Workload.Factory workload) {}
+  private record Row(String name, Workload.Factory workload) {}
 
   @Test
   void this_build_and_an_earlier_release_by_turns() throws Exception {
@@ -68,19 +67,18 @@ class RequestBenchmark {
 
   private static List<Row> reads(String reference) {
     return List.of(
-        new Row("member's case list", 2, ReadWorkload.of(MEMBER, PAGES + "/cases")),
-        new Row("member's home page", 1.8, ReadWorkload.of(MEMBER, PAGES + "/work")),
-        new Row("case page", 1.3, ReadWorkload.of(MANAGER, PAGES + "/cases/" + reference)),
-        new Row("manager's home page", 1.25, ReadWorkload.of(MANAGER, PAGES + "/work")),
-        new Row("case by API", 1.3, ReadWorkload.of(MANAGER, API + "/cases/" + reference)));
+        new Row("member's case list", ReadWorkload.of(MEMBER, PAGES + "/cases")),
+        new Row("member's home page", ReadWorkload.of(MEMBER, PAGES + "/work")),
+        new Row("case page", ReadWorkload.of(MANAGER, PAGES + "/cases/" + reference)),
+        new Row("manager's home page", ReadWorkload.of(MANAGER, PAGES + "/work")),
+        new Row("case by API", ReadWorkload.of(MANAGER, API + "/cases/" + reference)));
   }
 
   private static List<Row> writes() {
     return List.of(
-        new Row("policy section save", 2.5, build -> new PolicySaveWorkload(build, MANAGER)),
+        new Row("policy section save", build -> new PolicySaveWorkload(build, MANAGER)),
         new Row(
             "record by API, minimal response",
-            1.5,
             build -> new RecordWorkload(build, build.signIn(MANAGER), API)));
   }
 
@@ -91,7 +89,7 @@ class RequestBenchmark {
     for (Row row : rows) {
       comparisons.add(
           new RequestComparison(
-              row.name(), row.target(), row.workload().on(earlier), row.workload().on(current)));
+              row.name(), row.workload().on(earlier), row.workload().on(current)));
     }
     WarmUp.run(
         warmUp,

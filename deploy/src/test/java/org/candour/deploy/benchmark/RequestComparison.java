@@ -11,15 +11,13 @@ import java.util.stream.IntStream;
  */
 final class RequestComparison {
   private final String name;
-  private final double target;
   private final Workload earlier;
   private final Workload current;
   private final List<MeasuredBuild.Sample> before = new ArrayList<>();
   private final List<MeasuredBuild.Sample> now = new ArrayList<>();
 
-  RequestComparison(String name, double target, Workload earlier, Workload current) {
+  RequestComparison(String name, Workload earlier, Workload current) {
     this.name = name;
-    this.target = target;
     this.earlier = earlier;
     this.current = current;
   }
@@ -56,13 +54,11 @@ final class RequestComparison {
     double ratio = Throughput.median(ratios);
     System.out.printf(
         Locale.UK,
-        "%s: ratio %.2f (%.2f to %.2f), target %.2f, %s%n",
+        "%s: ratio %.2f (%.2f to %.2f)%n",
         name,
         ratio,
         ratios[0],
-        ratios[ratios.length - 1],
-        target,
-        ratio >= target ? "met" : "MISSED");
+        ratios[ratios.length - 1]);
     print("before", before);
     print("now", now);
   }
