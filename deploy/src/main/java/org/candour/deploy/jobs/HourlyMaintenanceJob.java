@@ -4,8 +4,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.cdi.SingletonBean;
@@ -35,9 +33,6 @@ public class HourlyMaintenanceJob extends SweepJob {
   private final PartnershipService partnershipService;
 
   private final Duration sentRetention;
-
-  /** Recording protections reads every case, so a node does it once for each partnership. */
-  private final Set<PartnershipId> backfilled = ConcurrentHashMap.newKeySet();
 
   @Inject
   public HourlyMaintenanceJob(
@@ -87,9 +82,7 @@ public class HourlyMaintenanceJob extends SweepJob {
     mailService.purge(partnership, sentRetention);
     partnershipService.backfillCaseProjections(partnership);
     partnershipService.refreshTasks(partnership);
-    if (!backfilled.contains(partnership) && partnershipService.backfillProtections(partnership)) {
-      backfilled.add(partnership);
-    }
+    partnershipService.backfillProtections(partnership);
     return activity.nextDay(now);
   }
 }

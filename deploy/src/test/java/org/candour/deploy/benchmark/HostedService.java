@@ -105,6 +105,7 @@ record HostedService(
         Casework casework =
             new Casework(store, new ReferenceDataCache(new YamlPolicyTexts()), TestClock.source());
         casework.partnerships().backfillSummaries(MODEL);
+        casework.partnerships().backfillProtections(MODEL);
         casework.mail().updateInvitations(MODEL);
         new PartnershipCopier(owner).copy(copies, casesEach);
         for (int copy = 1; copy <= copies; copy++) {

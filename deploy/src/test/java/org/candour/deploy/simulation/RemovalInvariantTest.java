@@ -131,7 +131,7 @@ class RemovalInvariantTest {
       previous.wasProbed(Duration.ZERO);
       begin();
       previous.wasProbed(Duration.ZERO);
-      assertThat(world.casework().partnerships().backfillProtections(partnership)).isFalse();
+      assertThat(world.casework().partnerships().backfillProtections(partnership)).isZero();
       assertThatThrownBy(() -> played.erase(event -> true, ProtectedCase.QUESTION))
           .hasMessageContaining("being upgraded");
     } finally {
@@ -145,6 +145,12 @@ class RemovalInvariantTest {
     world.casework().partnerships().backfillProtections(partnership);
     world.casework().partnerships().backfillProtections(partnership);
     assertThat(untouched.records()).isOne();
+
+    assertThat(world.casework().partnerships().backfillProtections(partnership))
+        .as("cases read when none has changed")
+        .isZero();
+    untouched.quoteInNote();
+    assertThat(world.casework().partnerships().backfillProtections(partnership)).isOne();
   }
 
   private void begin() {

@@ -25,6 +25,23 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   }
 
   @Override
+  public List<CaseRow> possiblyUnprotected(PartnershipId partnership) {
+    return sql.query(
+        "select * from review_case where partnership = ? and not (protections_tag <=> tag) order by id",
+        SqlCaseRepository::row,
+        List.of(partnership.value()));
+  }
+
+  @Override
+  public void markProtected(PartnershipId partnership, CaseRow row) {
+    sql.update(
+        "update review_case set protections_tag = ? where partnership = ? and id = ?",
+        row.tag().array(),
+        partnership.value(),
+        row.id());
+  }
+
+  @Override
   public void add(PartnershipId partnership, DisclosureRepository.Task task) {
     remove(partnership, task);
     sql.update(

@@ -50,7 +50,7 @@ public record SqlMatterRepository(Sql sql) implements MatterRepository {
   @Override
   public List<CaseRow> ofType(PartnershipId partnership, String type) {
     return sql.query(
-        "select * from review_case where partnership = ? and matter and kind = ? order by id",
+        "select * from review_case force index (review_case_kind) where partnership = ? and matter and kind = ? order by id",
         SqlCaseRepository::row,
         List.of(partnership.value(), type));
   }

@@ -69,11 +69,8 @@ public record PartnershipService(QueryRunner queries) {
         + backfill.backfillProgress(partnership);
   }
 
-  /**
-   * Records the protections that stored cases lack. Returns false if it must wait for an upgrade to
-   * end.
-   */
-  public boolean backfillProtections(PartnershipId partnership) {
+  /** Records the protections that stored cases lack, and returns how many cases it read. */
+  public int backfillProtections(PartnershipId partnership) {
     return new ProtectionBackfill(
             queries.store().withLongTimeout(), queries.cache(), queries.clock())
         .run(partnership);

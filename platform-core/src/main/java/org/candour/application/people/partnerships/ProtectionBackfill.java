@@ -20,32 +20,33 @@ import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Records the protections of cases that an earlier release wrote, in batches of one transaction
- * each.
+ * each. A case is read again only after it changes, because that release may have been restarted.
  */
 record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
 
-  /** Returns false if it must wait for the nodes of that release to stop. */
-  boolean run(PartnershipId partnership) {
+  /** Returns how many cases it read. It reads none while a node of that release is serving. */
+  int run(PartnershipId partnership) {
     if (store.inTransactionWithRetry(RollingUpgrade::isUnderWay)) {
-      return false;
+      return 0;
     }
     List<CaseRow> rows =
         store.inTransactionWithRetry(
-            tx -> tx.repository(DisclosureRepository.class).everyRecord(partnership));
+            tx -> tx.repository(DisclosureRepository.class).possiblyUnprotected(partnership));
+    int read = 0;
     for (int first = 0; first < rows.size(); first += BATCH_SIZE) {
       List<CaseRow> batch = rows.subList(first, Math.min(rows.size(), first + BATCH_SIZE));
-      store.inTransactionWithRetry(tx -> protect(partnership, batch, tx));
+      read += store.inTransactionWithRetry(tx -> protect(partnership, batch, tx));
     }
-    return true;
+    return read;
   }
 
-  private List<CaseRow> protect(PartnershipId partnership, List<CaseRow> rows, Store.Tx tx) {
+  private int protect(PartnershipId partnership, List<CaseRow> rows, Store.Tx tx) {
     Instant now = Clocks.now(clock, partnership, tx);
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     if (data.closed()) {
-      return rows;
-    } // it is read-only, and an erasure records them first
+      return 0; // it is read-only, and an erasure records them first
+    }
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
     List<StoredCase> cases = data.cases().inBatches(rows);
     for (int i = 0; i < rows.size(); i++) {
@@ -59,6 +60,7 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
         entries.refresh(List.of(row));
       }
     }
-    return rows;
+    rows.forEach(row -> tx.repository(DisclosureRepository.class).markProtected(partnership, row));
+    return rows.size();
   }
 }

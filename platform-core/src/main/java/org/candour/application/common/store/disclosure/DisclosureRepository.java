@@ -24,6 +24,12 @@ public interface DisclosureRepository {
   /** Returns every case and matter, without checking access. */
   List<CaseRow> everyRecord(PartnershipId partnership);
 
+  /** Returns the cases and matters that have changed since {@link #markProtected}, if ever. */
+  List<CaseRow> possiblyUnprotected(PartnershipId partnership);
+
+  /** Notes that a case's journal records all of its protections, as of this row's tag. */
+  void markProtected(PartnershipId partnership, CaseRow row);
+
   /** Adds a task, unless it exists. */
   void add(PartnershipId partnership, Task task);
 
