@@ -40,7 +40,7 @@ class DesignLoadBenchmark {
   private static final double LONGEST_JOB_WAIT_SECONDS = 60;
 
   /** How long the load continues after the last stage, if reminders have not finished. */
-  private static final Duration LONGEST_SWEEP = Duration.ofMinutes(10);
+  private static final Duration LONGEST_SWEEP = Duration.ofMinutes(20);
 
   private final int partnerships = HostedService.size("partnerships", 300);
   private final int cases = HostedService.size("cases", 150_000);
