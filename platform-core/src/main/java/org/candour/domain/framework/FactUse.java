@@ -67,9 +67,7 @@ public final class FactUse {
   public static Set<String> factsAsked(ReviewType review) {
     Set<String> asked = new HashSet<>(review.referral().facts());
     review.referral().questions().forEach(question -> asked.add(question.field().id()));
-    review
-        .steps()
-        .forEach(step -> step.questions().forEach(question -> asked.add(question.field().id())));
+    asked.addAll(inSteps(review).asked());
     return asked;
   }
 
@@ -83,8 +81,22 @@ public final class FactUse {
             review.prohibits().stream()
                 .flatMap(prohibition -> prohibition.onlyWhen().stream())
                 .flatMap(Criterion::factIds),
-            review.steps().stream().flatMap(FactUse::factsRead))
+            inSteps(review).read().stream())
         .flatMap(facts -> facts);
+  }
+
+  private record InSteps(List<String> asked, List<String> read) {}
+
+  private static InSteps inSteps(ReviewType review) {
+    return review.derivedFromSteps(
+        InSteps.class,
+        () ->
+            new InSteps(
+                review.steps().stream()
+                    .flatMap(step -> step.questions().stream())
+                    .map(question -> question.field().id())
+                    .toList(),
+                review.steps().stream().flatMap(FactUse::factsRead).toList()));
   }
 
   private static Stream<String> factsRead(Step step) {

@@ -46,11 +46,38 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * Reads from the {@link EventTraits} which texts in a journal are shared, and what each is searched
  * for.
- *
- * @param row the journal's case or matter; empty for a body, and for a matter that is being opened
  */
-public record SharedTexts(
-    RequestContext request, Optional<CaseRow> row, List<JournalEntry> journal) {
+public final class SharedTexts {
+  private final RequestContext request;
+  private final Optional<CaseRow> row;
+  private final List<JournalEntry> journal;
+
+  /** Found once, because every text in the journal is searched for them. */
+  private final Map<CaseRow, CaseIdentifiers> ownIdentifiers = new HashMap<>();
+
+  /**
+   * Reads one journal.
+   *
+   * @param row its case or matter; empty for a body, and for a matter that is being opened
+   */
+  public SharedTexts(RequestContext request, Optional<CaseRow> row, List<JournalEntry> journal) {
+    this.request = request;
+    this.row = row;
+    this.journal = journal;
+  }
+
+  RequestContext request() {
+    return request;
+  }
+
+  Optional<CaseRow> row() {
+    return row;
+  }
+
+  List<JournalEntry> journal() {
+    return journal;
+  }
+
   /** Whether people beyond a case's readers read an event's text or file. */
   public boolean includes(JournalEvent event) {
     return switch (EventTraits.of(event).reach()) {
@@ -207,8 +234,10 @@ public record SharedTexts(
 
   SearchScope scope(JournalEntry entry, String field) {
     JournalEvent event = amended(entry.event()).orElse(entry.event());
-    Map<CaseRow, CaseIdentifiers> own = new HashMap<>();
-    row.ifPresent(found -> own.put(found, request.data().cases().identifiersIn(found, journal)));
+    if (row.isPresent() && ownIdentifiers.isEmpty()) {
+      ownIdentifiers.put(row.get(), request.data().cases().identifiersIn(row.get(), journal));
+    }
+    Map<CaseRow, CaseIdentifiers> own = new HashMap<>(ownIdentifiers);
     tiedCases(entry, field)
         .forEach(
             tied ->

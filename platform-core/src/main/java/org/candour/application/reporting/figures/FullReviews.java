@@ -16,7 +16,18 @@ import org.candour.engine.summary.ReviewSummary;
  * Selects the reviews that follow a decision to review, by the vocabulary that all partnerships
  * share. A policy either continues the review that made the decision, or opens one of another type.
  */
-public record FullReviews(Framework framework) {
+public final class FullReviews {
+  private final Framework framework;
+  private final boolean opensAnotherType;
+
+  public FullReviews(Framework framework) {
+    this.framework = framework;
+    this.opensAnotherType = framework.caseTypes().stream().anyMatch(FullReviews::needsNoDecision);
+  }
+
+  Framework framework() {
+    return framework;
+  }
 
   public boolean isStatutory(ReviewSummary review) {
     return isFull(review, ReviewConcepts.STATUTORY_OUTCOMES);
@@ -53,7 +64,7 @@ public record FullReviews(Framework framework) {
         || (!isOfFollowOnType(review)
             && !review.isRunning()
             && reported(review).isEmpty()
-            && framework.caseTypes().stream().anyMatch(FullReviews::needsNoDecision));
+            && opensAnotherType);
   }
 
   private boolean canDecideOn(ReviewSummary review, Set<String> outcomes) {

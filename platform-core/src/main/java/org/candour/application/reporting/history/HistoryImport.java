@@ -28,12 +28,40 @@ import org.candour.domain.rule.Reason;
 /**
  * Imports one file of history in one transaction. It creates tasks and emails only if the user
  * chooses to.
- *
- * @param version the history's version when the target was read
  */
-record HistoryImport(
-    CommandRunner runner, QueryRunner queries, TenantUser user, HistoryTarget target, long version)
-    implements TableImport {
+final class HistoryImport implements TableImport {
+  private final CommandRunner runner;
+  private final QueryRunner queries;
+  private final TenantUser user;
+  private final HistoryTarget target;
+
+  /** The history's version when the target was read. */
+  private final long version;
+
+  /** A request checks a preview before it confirms, and the rows need only be parsed once. */
+  private Optional<Previewed> last = Optional.empty();
+
+  private record Previewed(
+      TableFile file, ImportChoices choices, ImportPreview<HistoryChange> preview) {}
+
+  HistoryImport(
+      CommandRunner runner,
+      QueryRunner queries,
+      TenantUser user,
+      HistoryTarget target,
+      long version) {
+    this.runner = runner;
+    this.queries = queries;
+    this.user = user;
+    this.target = target;
+    this.version = version;
+  }
+
+  @Override
+  public TenantUser user() {
+    return user;
+  }
+
   /** Returns a number that rises with each change to the history, since each is journalled. */
   static long version(PartnershipData.StoredJournal journal) {
     return journal.entries().stream()
@@ -50,7 +78,9 @@ record HistoryImport(
 
   @Override
   public ImportPreview<HistoryChange> preview(TableFile file, ImportChoices choices) {
-    return imports().preview(file, target, choices);
+    ImportPreview<HistoryChange> preview = imports().preview(file, target, choices);
+    last = Optional.of(new Previewed(file, choices, preview));
+    return preview;
   }
 
   @Override
@@ -61,7 +91,10 @@ record HistoryImport(
   @Override
   public Outcome<ImportResult> confirm(
       TableFile file, ImportChoices choices, Optional<String> matchReason) {
-    ImportPreview<HistoryChange> preview = preview(file, choices);
+    ImportPreview<HistoryChange> preview =
+        last.filter(seen -> seen.file().equals(file) && seen.choices().equals(choices))
+            .map(Previewed::preview)
+            .orElseGet(() -> preview(file, choices));
     if (!preview.canSave()) {
       return new Outcome.Done<>(ImportResult.unsaved(preview));
     }
