@@ -491,7 +491,7 @@ components:
         was: { description: The old sentence. Empty if it was added. }
         is: { description: The new sentence. Empty if it was removed. }
     DraftClash:
-      x-record: org.candour.application.common.request.PolicyTextService$MergeConflict
+      x-record: org.candour.application.common.policytext.PolicyTextService$MergeConflict
       properties:
         path: { description: "The dot-separated key path. Empty for the whole text." }
         newest: { description: The current value. }

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PendingWorkRepository;

@@ -1,4 +1,4 @@
-/** Generated documents: PDF, Word and Excel. They know nothing about cases. */
+/** Reads and writes documents, and knows nothing about cases. */
 @NullMarked
 package org.candour.document;
 

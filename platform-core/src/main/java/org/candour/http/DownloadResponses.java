@@ -10,11 +10,11 @@ import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.packs.PackService.OpenedPack;
 import org.candour.application.records.subjectaccess.Bundle;
-import org.candour.document.drawing.Drawing;
-import org.candour.document.pdf.DocxWriter;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.PdfPrinter;
-import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.write.drawing.Drawing;
+import org.candour.document.write.pdf.DocxWriter;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.PdfPrinter;
+import org.candour.document.write.xlsx.SpreadsheetDownload;
 
 /**
  * Builds the HTTP responses that stream a file to the user. Each is a download that is never cached

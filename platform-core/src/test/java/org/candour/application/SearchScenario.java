@@ -21,7 +21,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;

@@ -2,7 +2,7 @@ package org.candour.application;
 
 import java.time.LocalDate;
 import java.util.Map;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.WorkingCalendar;

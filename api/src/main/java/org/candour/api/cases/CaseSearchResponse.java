@@ -3,7 +3,7 @@ package org.candour.api.cases;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.search.SearchResults;
 import org.candour.domain.time.EventTime;
 

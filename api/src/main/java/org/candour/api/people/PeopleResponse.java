@@ -11,7 +11,7 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.RuleResponse;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.journal.AppointmentRowMapper;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.policy.FrameworkCheckResource.DefectResponse;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.RevisionRow;

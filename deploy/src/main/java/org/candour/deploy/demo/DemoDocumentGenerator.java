@@ -19,12 +19,12 @@ import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.application.reviews.publication.PublicationService;
-import org.candour.document.pdf.DocxWriter;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.PdfPrinter;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.pdf.DocxWriter;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PdfPrinter;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 
 /** Generates small files for demo cases, in the formats that agencies really send. */
 @SingletonBean

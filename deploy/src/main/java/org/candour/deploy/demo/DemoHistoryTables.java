@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.reporting.history.HistoryContents;
-import org.candour.document.table.Cell;
-import org.candour.document.table.Row;
-import org.candour.document.table.Sheet;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.Cell;
+import org.candour.document.read.table.Row;
+import org.candour.document.read.table.Sheet;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.body.Agency;
 import org.candour.domain.framework.Framework;
 

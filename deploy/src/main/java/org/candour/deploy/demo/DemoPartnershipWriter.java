@@ -10,7 +10,7 @@ import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.meetings.RecurringDutyProjector;

@@ -13,7 +13,7 @@ import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.worklist.ListService;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.criteria.Facts;

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.candour.application.cases.files.ClamAvClient;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.store.files.ChunkStore;
-import org.candour.document.convert.OfficeConverter;
+import org.candour.document.write.convert.OfficeConverter;
 import org.candour.persistence.s3.S3ChunkStore;
 
 /**

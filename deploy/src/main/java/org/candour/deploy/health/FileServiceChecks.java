@@ -8,7 +8,7 @@ import org.candour.application.cases.files.ClamAvClient;
 import org.candour.application.cases.files.FileSize;
 import org.candour.application.common.store.files.ChunkStore;
 import org.candour.deploy.check.CheckResult;
-import org.candour.document.convert.OfficeConverter;
+import org.candour.document.write.convert.OfficeConverter;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 

@@ -36,7 +36,7 @@ import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.admin.ServiceOperators;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;

@@ -25,7 +25,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;

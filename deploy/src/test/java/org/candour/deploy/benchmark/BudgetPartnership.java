@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.deploy.admin.InstallationFixture;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 
 /**
  * A simulated agency user who owes a return with a long chronology.

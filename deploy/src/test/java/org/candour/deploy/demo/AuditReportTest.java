@@ -33,7 +33,7 @@ import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.database.TestDatabase;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.ChallengeSubject;

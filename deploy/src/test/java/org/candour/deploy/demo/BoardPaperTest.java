@@ -19,7 +19,7 @@ import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.config.BundledFrameworks;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;

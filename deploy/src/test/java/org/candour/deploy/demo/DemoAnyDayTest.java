@@ -17,7 +17,7 @@ import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;

@@ -26,7 +26,7 @@ import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
 import org.candour.domain.journal.ProgressEvent;

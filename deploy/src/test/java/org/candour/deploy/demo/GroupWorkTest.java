@@ -31,7 +31,7 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
 import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;

@@ -29,7 +29,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.application.work.worklist.ChangeCursor;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;

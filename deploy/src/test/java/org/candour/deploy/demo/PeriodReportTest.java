@@ -40,7 +40,7 @@ import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.application.reviews.reports.ReportTask;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;

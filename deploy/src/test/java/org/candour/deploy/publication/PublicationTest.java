@@ -31,7 +31,7 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.publication.ReleaseSearch;
 import org.candour.application.reviews.reports.ReportTask;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.document.inspect.TextLocation;
+import org.candour.document.read.inspect.TextLocation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;

@@ -18,7 +18,7 @@ import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;

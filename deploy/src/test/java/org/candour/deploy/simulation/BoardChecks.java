@@ -9,7 +9,7 @@ import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.work.home.HomeView;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.domain.body.Agency;
 
 /** Reads Home, the overview and its downloads. */

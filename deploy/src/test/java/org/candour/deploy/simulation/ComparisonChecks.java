@@ -7,7 +7,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 
 /** Reads Compare and its downloads, if the reader may. */
 record ComparisonChecks(World world, Reading reading) {

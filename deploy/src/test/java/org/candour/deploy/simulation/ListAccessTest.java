@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.reporting.board.BoardOverview;

@@ -15,7 +15,7 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;

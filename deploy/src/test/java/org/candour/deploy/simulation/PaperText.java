@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.meetings.packs.PackCover;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 
 /** Writes a document as plain text, for a person to review. */
 final class PaperText {

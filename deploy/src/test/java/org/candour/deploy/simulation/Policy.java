@@ -3,7 +3,7 @@ package org.candour.deploy.simulation;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;

@@ -14,12 +14,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.document.chart.Chart;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
-import org.candour.document.table.TableReader;
-import org.candour.document.table.UnreadableTableException;
-import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.read.table.TableReader;
+import org.candour.document.read.table.UnreadableTableException;
+import org.candour.document.write.chart.Chart;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.domain.time.ReportPeriod;
 
 /** One person reading one place's figures for a period, with the tally beside them. */

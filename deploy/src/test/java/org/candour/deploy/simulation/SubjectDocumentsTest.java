@@ -19,7 +19,7 @@ import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;

@@ -3,7 +3,7 @@ package org.candour.deploy.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.tasks.Task;

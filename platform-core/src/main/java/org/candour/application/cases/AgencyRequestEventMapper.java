@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.RollbackException;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.domain.criteria.Value;

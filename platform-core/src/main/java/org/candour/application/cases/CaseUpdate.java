@@ -2,7 +2,7 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.Assessment;
 

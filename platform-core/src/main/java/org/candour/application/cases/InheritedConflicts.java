@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.referral.ReferralAccessRepository;

@@ -20,7 +20,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.messaging.mail.MailService;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;

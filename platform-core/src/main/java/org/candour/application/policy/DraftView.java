@@ -3,7 +3,7 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;

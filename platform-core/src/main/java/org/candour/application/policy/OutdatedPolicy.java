@@ -3,7 +3,7 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.common.request.PolicyOrigin;
+import org.candour.application.common.policytext.PolicyOrigin;
 import org.candour.application.common.store.PartnershipRepository;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.admin.ProvisioningRepository;

@@ -2,8 +2,8 @@ package org.candour.application.policy;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.common.request.PolicyTextService;
-import org.candour.application.common.request.PolicyTextService.MergeConflict;
+import org.candour.application.common.policytext.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService.MergeConflict;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.domain.rule.Plural;

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.VersionView.Status;
 

@@ -20,7 +20,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;

@@ -19,7 +19,7 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScheduleCommand;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;

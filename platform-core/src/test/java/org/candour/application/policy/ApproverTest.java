@@ -21,7 +21,7 @@ import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.people.InitialAppointmentService;

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.application.cases.files.FileKind;
 import org.candour.config.error.NonTextFormat;
-import org.candour.document.office.OfficeFile;
-import org.candour.document.office.OfficeFormat;
-import org.candour.document.office.OfficeInspector;
-import org.candour.document.upload.UploadReader;
+import org.candour.document.read.office.OfficeFile;
+import org.candour.document.read.office.OfficeFormat;
+import org.candour.document.read.office.OfficeInspector;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.document.worker.FileContent;
 
 /** Detects a file that is not plain text from its magic bytes, regardless of its name. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.candour.application.common.request.PolicyOrigin;
+import org.candour.application.common.policytext.PolicyOrigin;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.edit.OriginMarker;

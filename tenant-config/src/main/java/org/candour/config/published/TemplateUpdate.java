@@ -2,8 +2,8 @@ package org.candour.config.published;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.candour.application.common.request.PolicyOrigin;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.PolicyOrigin;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.edit.YamlEdits;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.application.common.journal.ProgressProjector;
+import org.candour.application.common.projection.ProgressProjector;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.framework.Framework;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.common.journal.ProgressProjector;
+import org.candour.application.common.projection.ProgressProjector;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.body.Actor;

@@ -2,7 +2,7 @@ package org.candour.web.cases;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;

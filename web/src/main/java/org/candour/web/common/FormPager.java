@@ -1,6 +1,6 @@
 package org.candour.web.common;
 
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 
 /**
  * Paging by form buttons, for search results: a link would put the search text in the URL.

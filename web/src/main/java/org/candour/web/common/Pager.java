@@ -2,7 +2,7 @@ package org.candour.web.common;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 
 /**
  * Pagination links below a list: the first page, the last page and those next to the current one.

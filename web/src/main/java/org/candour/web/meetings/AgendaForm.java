@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.NewMeetingCommand;
-import org.candour.application.common.request.ListRows.MeetingRow;
+import org.candour.application.common.lists.ListRows.MeetingRow;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;

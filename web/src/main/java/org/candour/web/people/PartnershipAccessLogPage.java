@@ -1,8 +1,8 @@
 package org.candour.web.people;
 
 import java.util.List;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 import org.candour.application.people.PeopleView;
 import org.candour.web.cases.CaseAccessLogPage;
 import org.candour.web.common.Link;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.people.AppointableRole;
 import org.candour.application.people.PeopleListChoices;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 import org.candour.domain.body.Agency;
 import org.candour.domain.form.Field;
 

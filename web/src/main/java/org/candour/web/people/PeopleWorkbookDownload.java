@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.candour.application.people.PeopleListChoices;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
-import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;

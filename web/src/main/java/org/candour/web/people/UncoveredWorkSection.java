@@ -2,8 +2,8 @@ package org.candour.web.people;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.application.policy.DraftView;

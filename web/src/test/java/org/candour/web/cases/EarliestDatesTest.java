@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Value;

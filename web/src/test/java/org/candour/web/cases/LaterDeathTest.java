@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.meetings.packs.PackStatus;

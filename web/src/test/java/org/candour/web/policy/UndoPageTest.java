@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;

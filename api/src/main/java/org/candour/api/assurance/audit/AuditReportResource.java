@@ -21,7 +21,7 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;

@@ -5,8 +5,8 @@ import java.util.List;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.common.sections.SectionGap;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 
 /** An audit's report. */
 public record AuditReportResponse(

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 
 /** A page of the access log, including refused attempts. */

@@ -9,7 +9,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.SentReferral;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.referral.PublicReferralRow;
 
 /** One referral sent through the public form. */

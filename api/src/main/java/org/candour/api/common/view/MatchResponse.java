@@ -3,7 +3,7 @@ package org.candour.api.common.view;
 import java.util.Optional;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierMatch;
-import org.candour.document.inspect.TextLocation;
+import org.candour.document.read.inspect.TextLocation;
 
 /** A detail of a case that the name check found. */
 public record MatchResponse(

@@ -1,6 +1,6 @@
 package org.candour.api.common.view;
 
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.time.EventTime;
 
 /** A meeting in a list. */

@@ -9,10 +9,10 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.packs.PackCopyRow;
 import org.candour.application.meetings.packs.PackFailure;
 import org.candour.application.meetings.packs.PackView;
-import org.candour.document.pdf.Booklet.UnprintableReason;
-import org.candour.document.pdf.FrontSection;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.Booklet.UnprintableReason;
+import org.candour.document.write.pdf.FrontSection;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 
 /**
  * A pack as visible to the caller.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.audittrail.RefusedCommandView;
 import org.candour.domain.rule.Rule;
 

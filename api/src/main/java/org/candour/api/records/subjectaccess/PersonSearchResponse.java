@@ -3,7 +3,7 @@ package org.candour.api.records.subjectaccess;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.application.work.search.NotSearched;
 

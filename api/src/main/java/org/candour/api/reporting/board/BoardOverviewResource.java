@@ -21,7 +21,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.application.reporting.late.LateListService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.RateLimit;

@@ -20,7 +20,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.comparison.Years;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.http.DownloadResponses;

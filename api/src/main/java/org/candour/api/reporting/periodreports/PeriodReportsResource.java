@@ -22,7 +22,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ImportedAction;

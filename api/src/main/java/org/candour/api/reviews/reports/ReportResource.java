@@ -21,7 +21,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.engine.validation.Strictness;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.work.home.HomeService;
 import org.jspecify.annotations.Nullable;

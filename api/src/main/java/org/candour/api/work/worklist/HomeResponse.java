@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.candour.api.cases.ReviewProgressResponse;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.view.MeetingRowResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;

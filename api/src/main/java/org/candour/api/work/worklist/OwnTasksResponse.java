@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.cases.ReviewProgressResponse;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.ListedTask;
 

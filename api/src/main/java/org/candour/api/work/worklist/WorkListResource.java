@@ -13,8 +13,8 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
-import org.candour.application.common.request.ListRows.WorkFilter.Ownership;
+import org.candour.application.common.lists.ListRows;
+import org.candour.application.common.lists.ListRows.WorkFilter.Ownership;
 import org.candour.application.work.worklist.ListService;
 import org.jspecify.annotations.Nullable;
 

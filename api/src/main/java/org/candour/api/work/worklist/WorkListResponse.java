@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.view.MeetingRowResponse;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.time.EventTime;
 
 /** The work list: tasks due, summary counts and upcoming meetings. */

@@ -16,7 +16,7 @@ import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.imports.TableImporter;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Strictness;

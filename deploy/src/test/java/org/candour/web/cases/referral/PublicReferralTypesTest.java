@@ -3,7 +3,7 @@ package org.candour.web.cases.referral;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
-import org.candour.application.common.request.PolicyTemplate;
+import org.candour.application.common.policytext.PolicyTemplate;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;

@@ -13,7 +13,7 @@ import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.SectionGap;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.rule.Plural;

@@ -11,7 +11,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
-import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.write.xlsx.SpreadsheetDownload;
 
 /**
  * Commands and queries on an audit. It is opened, sent, chased and reported like any other matter.

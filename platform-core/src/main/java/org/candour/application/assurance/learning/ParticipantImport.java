@@ -12,7 +12,7 @@ import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportService;
 import org.candour.application.common.imports.TableImport;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.engine.learning.Course;
 
 /** Imports the participants of a course from a file. */

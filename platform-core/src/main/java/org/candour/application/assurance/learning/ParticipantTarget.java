@@ -7,10 +7,10 @@ import org.candour.application.common.imports.ContactCells;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportTarget;
-import org.candour.document.table.Cell;
-import org.candour.document.table.Row;
-import org.candour.document.table.Sheet;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.Cell;
+import org.candour.document.read.table.Row;
+import org.candour.document.read.table.Sheet;
+import org.candour.document.read.table.TableFile;
 import org.candour.engine.learning.Course;
 
 /** A course's participants as the target of an import. */

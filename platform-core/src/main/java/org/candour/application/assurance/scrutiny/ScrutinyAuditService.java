@@ -24,7 +24,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetDownload;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetDownload;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.time.PartialDate;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
-import org.candour.document.drawing.Drawing;
+import org.candour.document.write.drawing.Drawing;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.Family;

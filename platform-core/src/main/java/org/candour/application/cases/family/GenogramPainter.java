@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.GenogramSymbols.Symbol;
-import org.candour.document.drawing.Drawing;
+import org.candour.document.write.drawing.Drawing;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relationship;

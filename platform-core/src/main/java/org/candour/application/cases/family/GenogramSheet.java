@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.document.drawing.Drawing;
+import org.candour.document.write.drawing.Drawing;
 
 /**
  * Sets families out in rows above one key. Several are framed, so that none looks like part of

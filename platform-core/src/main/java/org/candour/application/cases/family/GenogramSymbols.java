@@ -3,7 +3,7 @@ package org.candour.application.cases.family;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.candour.document.drawing.Drawing;
+import org.candour.document.write.drawing.Drawing;
 
 /** The standard genogram symbols, and the key that explains those in use. */
 final class GenogramSymbols {

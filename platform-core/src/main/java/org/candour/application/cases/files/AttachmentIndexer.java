@@ -15,7 +15,7 @@ import org.candour.application.common.store.files.FileTextRepository;
 import org.candour.application.common.store.files.FileTextRepository.Attached;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralFile;
-import org.candour.document.upload.UploadReader;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.document.worker.UnreadableFileException;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.journal.AttachedFile;

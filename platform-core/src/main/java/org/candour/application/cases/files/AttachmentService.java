@@ -35,7 +35,7 @@ import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewLoader;
 import org.candour.application.meetings.business.ItemPapers;
-import org.candour.document.inspect.TextBlock;
+import org.candour.document.read.inspect.TextBlock;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;

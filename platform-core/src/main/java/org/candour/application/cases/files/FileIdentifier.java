@@ -1,6 +1,6 @@
 package org.candour.application.cases.files;
 
-import org.candour.document.office.OfficeFile;
+import org.candour.document.read.office.OfficeFile;
 
 /** Identifies an office file once it is whole, because its parts can come in any order. */
 final class FileIdentifier {

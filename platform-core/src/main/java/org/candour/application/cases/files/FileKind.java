@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.document.office.OfficeInspector;
+import org.candour.document.read.office.OfficeInspector;
 
 /** The accepted file types, detected from the content rather than the file name. */
 public enum FileKind {

@@ -2,7 +2,7 @@ package org.candour.application.cases.files;
 
 import java.util.Optional;
 import org.candour.application.common.store.files.ChunkStore;
-import org.candour.document.convert.OfficeConverter;
+import org.candour.document.write.convert.OfficeConverter;
 
 /**
  * The operator's file storage settings.

@@ -13,8 +13,8 @@ import org.candour.application.common.crypto.PartnershipKeys;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
-import org.candour.document.inspect.TextBlock;
-import org.candour.document.upload.UploadReader;
+import org.candour.document.read.inspect.TextBlock;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.proof.ByteString;
 

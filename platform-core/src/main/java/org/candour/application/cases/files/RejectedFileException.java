@@ -1,8 +1,8 @@
 package org.candour.application.cases.files;
 
 import java.util.Locale;
-import org.candour.document.office.OfficeFormat;
-import org.candour.document.upload.UploadReader;
+import org.candour.document.read.office.OfficeFormat;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.rule.Reason;
 
 /** Thrown when an uploaded file is rejected. Carries the reason for the user. */

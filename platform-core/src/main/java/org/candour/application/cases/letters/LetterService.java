@@ -8,7 +8,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.time.LondonTime;
 
 /**

@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.referral.PublicReferralRow;
 
 /**

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.candour.document.pdf.FittedTables;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.FittedTables;
+import org.candour.document.write.pdf.Passage;
 
 /**
  * Lays out an answer that may hold tables from a Word return. A table is stored as rows between

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.candour.document.text.DocumentText;
+import org.candour.document.read.text.DocumentText;
 
 /**
  * Writes what a box of a Word form holds as the text of an answer. A table is written with bars

@@ -12,7 +12,7 @@ import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportService;
 import org.candour.application.common.imports.TableImport;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;

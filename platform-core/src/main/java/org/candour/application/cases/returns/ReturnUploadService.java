@@ -23,7 +23,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
-import org.candour.document.upload.UploadReader;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.UploadedReturn;

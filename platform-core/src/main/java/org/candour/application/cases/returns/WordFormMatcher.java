@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportColumn;
-import org.candour.document.table.Sheet;
-import org.candour.document.table.TableCollector;
-import org.candour.document.text.DocumentText;
-import org.candour.document.text.Remarks;
+import org.candour.document.read.table.Sheet;
+import org.candour.document.read.table.TableCollector;
+import org.candour.document.read.text.DocumentText;
+import org.candour.document.read.text.Remarks;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.TextInput;
 

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.document.inspect.TextBlock;
+import org.candour.document.read.inspect.TextBlock;
 
 /** Where a detail is in a text. The end is exclusive. */
 public record Hit(int start, int end, IdentifierKind kind) {

@@ -1,7 +1,7 @@
 package org.candour.application.common.identifiers;
 
 import java.util.Optional;
-import org.candour.document.inspect.TextLocation;
+import org.candour.document.read.inspect.TextLocation;
 
 /**
  * A detail of the case that was found in a release.

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.document.table.Cell;
+import org.candour.document.read.table.Cell;
 
 /** Names a cell's fill colour, so that a user can say what it means. */
 public final class FillColour {

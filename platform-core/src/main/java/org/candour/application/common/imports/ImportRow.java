@@ -10,9 +10,9 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.candour.document.table.Cell;
-import org.candour.document.table.Row;
-import org.candour.document.table.Sheet;
+import org.candour.document.read.table.Cell;
+import org.candour.document.read.table.Row;
+import org.candour.document.read.table.Sheet;
 import org.candour.domain.form.TextInput;
 
 /**

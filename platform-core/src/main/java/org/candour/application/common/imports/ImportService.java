@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.imports.ImportChoiceRepository;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 
 /**
  * Previews imports and remembers their choices. The target's own service checks the user's

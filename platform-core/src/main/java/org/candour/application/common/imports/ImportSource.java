@@ -1,9 +1,9 @@
 package org.candour.application.common.imports;
 
 import java.util.Locale;
-import org.candour.document.table.TableFile;
-import org.candour.document.table.UnreadableTableException;
-import org.candour.document.upload.UploadReader;
+import org.candour.document.read.table.TableFile;
+import org.candour.document.read.table.UnreadableTableException;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Reads a file for import. The file is never stored. */

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.candour.document.table.Row;
-import org.candour.document.table.Sheet;
+import org.candour.document.read.table.Row;
+import org.candour.document.read.table.Sheet;
 import org.candour.domain.rule.Plural;
 
 /**

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.candour.application.common.imports.ImportChoices.SheetChoice;
 import org.candour.application.common.imports.ImportPreview.ColumnMatch;
-import org.candour.document.table.Row;
-import org.candour.document.table.Sheet;
+import org.candour.document.read.table.Row;
+import org.candour.document.read.table.Sheet;
 
 /**
  * Where a sheet's headings are, and which of its columns feed which target columns.

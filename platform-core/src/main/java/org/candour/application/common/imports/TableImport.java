@@ -3,7 +3,7 @@ package org.candour.application.common.imports;
 import java.util.Optional;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 
 /**
  * An import that a user is allowed to make. Confirming twice adds nothing, because targets leave

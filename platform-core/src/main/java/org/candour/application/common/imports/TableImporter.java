@@ -13,10 +13,10 @@ import org.candour.application.common.imports.ImportChoices.SheetChoice;
 import org.candour.application.common.imports.ImportPreview.RowMessage;
 import org.candour.application.common.imports.ImportPreview.SheetMatch;
 import org.candour.application.common.imports.ImportPreview.Taken;
-import org.candour.document.table.Cell;
-import org.candour.document.table.Row;
-import org.candour.document.table.Sheet;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.Cell;
+import org.candour.document.read.table.Row;
+import org.candour.document.read.table.Sheet;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.rule.Plural;
 
 /** Works out what importing a file would do, accounting for every row. It saves nothing. */

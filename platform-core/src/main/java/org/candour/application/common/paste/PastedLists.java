@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.document.visible.HtmlStyles;
-import org.candour.document.visible.SymbolFonts;
+import org.candour.document.read.visible.HtmlStyles;
+import org.candour.document.read.visible.SymbolFonts;
 import org.jsoup.nodes.Element;
 
 /** Makes lists of Word's list paragraphs, and keeps the numbers that the converter would change. */

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.document.visible.HtmlStyles;
-import org.candour.document.visible.VisibleText;
+import org.candour.document.read.visible.HtmlStyles;
+import org.candour.document.read.visible.VisibleText;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 

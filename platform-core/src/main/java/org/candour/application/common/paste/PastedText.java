@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
-import org.candour.document.visible.HtmlStyles;
+import org.candour.document.read.visible.HtmlStyles;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;

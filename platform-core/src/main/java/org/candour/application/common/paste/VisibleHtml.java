@@ -2,9 +2,9 @@ package org.candour.application.common.paste;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.document.visible.Appearance;
-import org.candour.document.visible.HtmlStyles;
-import org.candour.document.visible.VisibleText;
+import org.candour.document.read.visible.Appearance;
+import org.candour.document.read.visible.HtmlStyles;
+import org.candour.document.read.visible.VisibleText;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;

@@ -3,7 +3,7 @@ package org.candour.application.common.referral;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.domain.tenancy.PersonId;

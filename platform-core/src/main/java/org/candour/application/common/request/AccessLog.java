@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PageOfCases;

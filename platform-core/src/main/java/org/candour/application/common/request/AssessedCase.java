@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.journal.ListingProjector;
+import org.candour.application.common.projection.ListingProjector;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseListing;
 import org.candour.application.common.store.CaseRow;

@@ -2,7 +2,7 @@ package org.candour.application.common.request;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.store.StoredValue;
 import org.candour.domain.tenancy.PersonId;

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;

@@ -13,6 +13,7 @@ import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.StoredNames;
 import org.candour.application.common.journal.AppointmentRowMapper;
 import org.candour.application.common.journal.JournalReader;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PartnershipRepository;
 import org.candour.application.common.store.PersonRow;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.candour.document.visible.SymbolFonts;
+import org.candour.document.read.visible.SymbolFonts;
 import org.candour.domain.form.TextInput;
 
 /** Finds the lists and tables in what a word processor or spreadsheet pastes as bare text. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.document.pdf.PdfPrinter;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.PdfPrinter;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.Strictness;
 

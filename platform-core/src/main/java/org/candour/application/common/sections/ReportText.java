@@ -3,7 +3,7 @@ package org.candour.application.common.sections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Markup;
 import org.candour.domain.form.TextInput;

@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
-import org.candour.document.pdf.FittedTables;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Letterhead;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.FittedTables;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Letterhead;
+import org.candour.document.write.pdf.Passage;
 
 /**
  * A report made of headed sections: a review's, a period's or an audit's. Pages, Word and PDF all

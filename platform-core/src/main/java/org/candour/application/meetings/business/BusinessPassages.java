@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.CountedVote;
 import org.candour.domain.rule.Sentence;

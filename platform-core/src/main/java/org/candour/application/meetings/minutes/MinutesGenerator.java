@@ -15,7 +15,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.business.BusinessViewBuilder;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.JournalSubject;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.common.request.RequestContext;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;

@@ -3,8 +3,8 @@ package org.candour.application.meetings.minutes;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.meetings.minutes.MinutesView.State;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 

@@ -1,7 +1,7 @@
 package org.candour.application.meetings.minutes;
 
 import java.util.List;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.proof.ByteString;
 
 /**

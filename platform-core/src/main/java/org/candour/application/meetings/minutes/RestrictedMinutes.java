@@ -3,7 +3,7 @@ package org.candour.application.meetings.minutes;
 import java.util.function.UnaryOperator;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.RestrictedContent;

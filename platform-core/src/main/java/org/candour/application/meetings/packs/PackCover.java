@@ -3,9 +3,9 @@ package org.candour.application.meetings.packs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.document.pdf.FrontSection;
-import org.candour.document.pdf.FrontSection.Line;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.FrontSection;
+import org.candour.document.write.pdf.FrontSection.Line;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.time.LondonTime;
 
 /**

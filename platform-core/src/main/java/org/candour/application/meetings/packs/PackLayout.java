@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Booklet.Place;
-import org.candour.document.pdf.Booklet.Printed;
-import org.candour.document.pdf.Booklet.UnprintableReason;
-import org.candour.document.pdf.Remark;
+import org.candour.document.write.pdf.Booklet.Place;
+import org.candour.document.write.pdf.Booklet.Printed;
+import org.candour.document.write.pdf.Booklet.UnprintableReason;
+import org.candour.document.write.pdf.Remark;
 import org.candour.proof.ByteString;
 
 /**

@@ -3,7 +3,7 @@ package org.candour.application.meetings.packs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.document.pdf.PrintSize;
+import org.candour.document.write.pdf.PrintSize;
 
 /** The limits on one pack. They are checked when it is requested, so a refusal is immediate. */
 final class PackLimits {

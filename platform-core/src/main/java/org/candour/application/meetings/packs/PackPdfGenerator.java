@@ -25,14 +25,14 @@ import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.application.meetings.packs.PackCopyRow.State;
-import org.candour.document.convert.OfficeConverter;
-import org.candour.document.pdf.Booklet;
-import org.candour.document.pdf.Booklet.Body;
-import org.candour.document.pdf.Booklet.Printed;
-import org.candour.document.pdf.PdfPrinter;
-import org.candour.document.pdf.Remark;
-import org.candour.document.pdf.SharedPages;
 import org.candour.document.worker.WorkerUnavailableException;
+import org.candour.document.write.convert.OfficeConverter;
+import org.candour.document.write.pdf.Booklet;
+import org.candour.document.write.pdf.Booklet.Body;
+import org.candour.document.write.pdf.Booklet.Printed;
+import org.candour.document.write.pdf.PdfPrinter;
+import org.candour.document.write.pdf.Remark;
+import org.candour.document.write.pdf.SharedPages;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.text.FrameworkNames;

@@ -8,8 +8,8 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
-import org.candour.document.pdf.Booklet.Place;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Booklet.Place;
+import org.candour.document.write.pdf.Passage;
 
 /**
  * A pack as shown to a user.

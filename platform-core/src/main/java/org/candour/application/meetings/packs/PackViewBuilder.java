@@ -15,7 +15,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
-import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.write.pdf.Booklet.Place;
 import org.candour.domain.tenancy.PersonNames;
 
 /** Builds a user's view of one pack. */

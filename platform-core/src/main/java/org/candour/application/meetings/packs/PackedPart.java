@@ -3,7 +3,7 @@ package org.candour.application.meetings.packs;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.files.FileView;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 
 /**
  * One part of a pack, as one user may read it.

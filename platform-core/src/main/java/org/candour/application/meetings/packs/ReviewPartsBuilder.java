@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.AnswerPassages;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;

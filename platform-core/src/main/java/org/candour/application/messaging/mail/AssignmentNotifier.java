@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.common.journal.DerivedCase;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.JournalEntry;

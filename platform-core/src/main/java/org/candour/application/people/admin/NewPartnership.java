@@ -1,7 +1,7 @@
 package org.candour.application.people.admin;
 
 import java.util.Set;
-import org.candour.application.common.request.PolicyTemplate;
+import org.candour.application.common.policytext.PolicyTemplate;
 
 /**
  * A request to create a partnership.

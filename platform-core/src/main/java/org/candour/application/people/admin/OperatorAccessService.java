@@ -4,7 +4,7 @@ import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PersonId;
 

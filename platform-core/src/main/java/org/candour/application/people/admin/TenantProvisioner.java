@@ -1,8 +1,8 @@
 package org.candour.application.people.admin;
 
 import java.time.Instant;
-import org.candour.application.common.request.PolicyTextService;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.PolicyTextService;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredFramework;

@@ -19,7 +19,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.people.ContactEnroller;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.time.LondonTime;
 
 /** Imports organisations and their contacts into the directory, in one transaction. */

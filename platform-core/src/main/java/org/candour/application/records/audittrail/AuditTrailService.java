@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.candour.application.assurance.scrutiny.AuditSampler;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalReader;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.journal.RefusalEntry;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.JournalRepository;
 import org.candour.application.common.store.MeetingRow;

@@ -3,7 +3,7 @@ package org.candour.application.records.audittrail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.rule.Rule;
 
 /**

@@ -19,9 +19,9 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.common.request.Caller;
-import org.candour.document.pdf.DocxWriter;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.DocxWriter;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.time.LondonTime;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.search.NotSearched;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.time.LondonTime;
 
 /** Collects what went into a bundle, and what did not, for its index document. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.engine.matching.WordIndex;
 

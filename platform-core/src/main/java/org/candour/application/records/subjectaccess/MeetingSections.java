@@ -8,7 +8,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.work.search.MeetingContent;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;

@@ -12,9 +12,9 @@ import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.identifiers.PersonName;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.engine.matching.WordIndex;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.time.LondonTime;
 

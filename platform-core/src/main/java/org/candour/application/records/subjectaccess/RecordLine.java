@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.ContactPatterns;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;

@@ -26,7 +26,7 @@ import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.referral.ReferralFile;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.application.work.search.SearchCandidates;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;

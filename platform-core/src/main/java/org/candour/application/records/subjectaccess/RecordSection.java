@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 
 /**
  * One entry, note or part of minutes within a record.

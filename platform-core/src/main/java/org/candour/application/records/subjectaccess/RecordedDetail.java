@@ -3,7 +3,7 @@ package org.candour.application.records.subjectaccess;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.records.audittrail.PeopleHistory;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;

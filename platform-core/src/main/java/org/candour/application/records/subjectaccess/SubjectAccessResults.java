@@ -1,7 +1,7 @@
 package org.candour.application.records.subjectaccess;
 
 import java.util.List;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 
 /**
  * One page of the search for a person.

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 
 /** Decides what the redacted copy leaves out of one record. */
 final class Withholding {

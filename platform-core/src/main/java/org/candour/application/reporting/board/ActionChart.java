@@ -12,10 +12,10 @@ import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.document.chart.Chart;
-import org.candour.document.chart.LegendEntry;
-import org.candour.document.chart.StackedBars;
-import org.candour.document.chart.Tone;
+import org.candour.document.write.chart.Chart;
+import org.candour.document.write.chart.LegendEntry;
+import org.candour.document.write.chart.StackedBars;
+import org.candour.document.write.chart.Tone;
 import org.candour.domain.body.Register;
 import org.candour.domain.rule.Plural;
 

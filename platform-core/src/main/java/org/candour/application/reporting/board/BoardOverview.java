@@ -7,7 +7,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Total;
 import org.candour.application.reporting.late.LateList;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ReviewSummary;
 

@@ -3,9 +3,9 @@ package org.candour.application.reporting.board;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Letterhead;
-import org.candour.document.pdf.Passage;
-import org.candour.document.pdf.ReportStyle;
+import org.candour.document.write.pdf.Letterhead;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.rule.Sentence;
 
 /** Lays the blocks of a board paper out for Word and PDF. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 import org.candour.engine.summary.ReviewSummary;
 
 /**

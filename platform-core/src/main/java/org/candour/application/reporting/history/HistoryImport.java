@@ -21,7 +21,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.people.PartnershipJournal;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
 

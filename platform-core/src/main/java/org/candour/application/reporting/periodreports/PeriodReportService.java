@@ -24,7 +24,7 @@ import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;

@@ -8,7 +8,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;

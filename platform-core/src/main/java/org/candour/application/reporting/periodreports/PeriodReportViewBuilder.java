@@ -12,7 +12,7 @@ import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.PlainPassages;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Sentence;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.document.chart.BarGrid;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.BarGrid;
+import org.candour.document.write.chart.Chart;
 
 /**
  * A table in a report.

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.candour.application.reporting.smallnumbers.Count;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 

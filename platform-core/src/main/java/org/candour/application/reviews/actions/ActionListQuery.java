@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;

@@ -14,7 +14,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;

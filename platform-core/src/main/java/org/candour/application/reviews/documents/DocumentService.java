@@ -22,7 +22,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.work.worklist.TaskQuery;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.framework.Framework;

@@ -28,7 +28,7 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.MatterFollowUp;
-import org.candour.document.inspect.InspectedText;
+import org.candour.document.read.inspect.InspectedText;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PublicationRules;

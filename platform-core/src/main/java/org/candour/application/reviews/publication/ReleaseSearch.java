@@ -10,8 +10,8 @@ import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.IdentifierMatch;
-import org.candour.document.inspect.InspectedText;
-import org.candour.document.inspect.TextBlock;
+import org.candour.document.read.inspect.InspectedText;
+import org.candour.document.read.inspect.TextBlock;
 import org.candour.domain.rule.Reason;
 
 /**

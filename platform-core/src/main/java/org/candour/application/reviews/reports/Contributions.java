@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.Sitting;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.DecisionEvent;

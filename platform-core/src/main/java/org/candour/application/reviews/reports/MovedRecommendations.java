@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SuggestedItems;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.reports.Attribution;
 

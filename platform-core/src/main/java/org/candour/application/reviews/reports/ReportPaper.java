@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Letterhead;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Letterhead;
 import org.candour.domain.time.LondonTime;
 
 /** Lays a report out for Word and PDF. */

@@ -16,7 +16,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.work.worklist.TaskQuery;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.tasks.Task;

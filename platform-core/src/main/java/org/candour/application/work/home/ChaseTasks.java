@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.work.home.ListedTask.Kind;

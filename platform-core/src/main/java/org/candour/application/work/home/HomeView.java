@@ -2,8 +2,8 @@ package org.candour.application.work.home;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 
 /**
  * What the API's home endpoint serves. Parts that do not apply to their role are empty.

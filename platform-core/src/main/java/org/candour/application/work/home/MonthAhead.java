@@ -2,8 +2,8 @@ package org.candour.application.work.home;
 
 import java.time.Instant;
 import java.util.List;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 
 /** The time limits and meetings of the next five weeks that concern a user. */
 public record MonthAhead(

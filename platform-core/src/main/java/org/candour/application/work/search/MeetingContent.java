@@ -22,7 +22,7 @@ import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesReader;
 import org.candour.application.meetings.minutes.MinutesView;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda.Question;

@@ -2,7 +2,7 @@ package org.candour.application.work.search;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 
 /**
  * One page of an ordinary search. Cases, referrals and meetings are paged side by side, each with

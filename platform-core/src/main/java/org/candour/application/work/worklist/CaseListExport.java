@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
 

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewItem;
-import org.candour.document.xlsx.SpreadsheetColumn;
-import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.document.write.xlsx.SpreadsheetColumn;
+import org.candour.document.write.xlsx.SpreadsheetWriter;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
 

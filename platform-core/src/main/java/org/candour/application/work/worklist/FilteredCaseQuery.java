@@ -3,7 +3,7 @@ package org.candour.application.work.worklist;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.progress.OpenTaskItem;

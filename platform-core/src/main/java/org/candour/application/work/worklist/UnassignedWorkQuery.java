@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueFilter;
 import org.candour.domain.body.appointment.Appointment;

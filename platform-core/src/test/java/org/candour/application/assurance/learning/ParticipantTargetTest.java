@@ -9,8 +9,8 @@ import java.util.Set;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.TableImporter;
-import org.candour.document.table.TableFile;
-import org.candour.document.table.TableReader;
+import org.candour.document.read.table.TableFile;
+import org.candour.document.read.table.TableReader;
 import org.candour.engine.learning.Course;
 import org.junit.jupiter.api.Test;
 

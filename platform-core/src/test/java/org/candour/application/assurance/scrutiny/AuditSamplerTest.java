@@ -27,7 +27,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.StoredCalendar;

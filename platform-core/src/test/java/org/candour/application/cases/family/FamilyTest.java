@@ -18,7 +18,7 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;

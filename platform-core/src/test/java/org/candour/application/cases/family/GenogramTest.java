@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
-import org.candour.document.drawing.Drawing;
+import org.candour.document.write.drawing.Drawing;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.family.Family;

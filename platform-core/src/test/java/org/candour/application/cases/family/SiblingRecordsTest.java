@@ -18,7 +18,7 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureImpact;
 import org.candour.application.records.erasure.ErasureScope;

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.document.drawing.Drawing;
+import org.candour.document.write.drawing.Drawing;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;

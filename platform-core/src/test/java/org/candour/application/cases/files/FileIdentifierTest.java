@@ -2,8 +2,8 @@ package org.candour.application.cases.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.candour.document.table.TableSamples.openXml;
-import static org.candour.document.table.TableSamples.zip;
+import static org.candour.document.read.table.TableSamples.openXml;
+import static org.candour.document.read.table.TableSamples.zip;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,9 +20,9 @@ import org.apache.poi.hssf.record.crypto.Biff8EncryptionKey;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.poifs.filesystem.DirectoryEntry;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
-import org.candour.document.office.OfficeInspector;
-import org.candour.document.table.TableSamples;
-import org.candour.document.text.SampleFiles;
+import org.candour.document.read.office.OfficeInspector;
+import org.candour.document.read.table.TableSamples;
+import org.candour.document.read.text.SampleFiles;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

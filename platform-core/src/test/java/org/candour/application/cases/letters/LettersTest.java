@@ -18,7 +18,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.ReportFixture;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.Owner;

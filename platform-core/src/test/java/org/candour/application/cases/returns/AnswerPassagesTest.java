@@ -3,7 +3,7 @@ package org.candour.application.cases.returns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.junit.jupiter.api.Test;
 
 class AnswerPassagesTest {

@@ -9,7 +9,7 @@ import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.apache.poi.xwpf.usermodel.XWPFTableCell;
 import org.apache.xmlbeans.XmlException;
 import org.apache.xmlbeans.XmlObject;
-import org.candour.document.pdf.DocxWriter;
+import org.candour.document.write.pdf.DocxWriter;
 
 /** A blank Word form that a test fills in with POI, which shares no code with the writer. */
 public record FilledForm(XWPFDocument document) {

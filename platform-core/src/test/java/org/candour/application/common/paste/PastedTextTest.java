@@ -3,7 +3,7 @@ package org.candour.application.common.paste;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.candour.application.common.sections.SuggestedItems;
-import org.candour.document.visible.VisibleText;
+import org.candour.document.read.visible.VisibleText;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

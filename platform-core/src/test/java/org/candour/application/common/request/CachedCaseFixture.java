@@ -20,6 +20,7 @@ import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;

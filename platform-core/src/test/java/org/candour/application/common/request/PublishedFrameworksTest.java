@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;

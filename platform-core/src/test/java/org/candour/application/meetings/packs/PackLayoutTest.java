@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.document.pdf.Booklet;
-import org.candour.document.visible.VisibleText;
+import org.candour.document.read.visible.VisibleText;
+import org.candour.document.write.pdf.Booklet;
 import org.junit.jupiter.api.Test;
 
 class PackLayoutTest {

@@ -24,7 +24,7 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;

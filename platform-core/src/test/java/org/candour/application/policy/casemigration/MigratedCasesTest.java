@@ -22,7 +22,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;

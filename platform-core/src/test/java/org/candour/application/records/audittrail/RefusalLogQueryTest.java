@@ -29,7 +29,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.RefusalEntry;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;

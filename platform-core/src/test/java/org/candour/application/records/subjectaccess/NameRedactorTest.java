@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.document.drawing.Drawing;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.drawing.Drawing;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -19,7 +19,7 @@ import org.candour.application.Siblings;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.subjectaccess.Selection.Scope;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Result;

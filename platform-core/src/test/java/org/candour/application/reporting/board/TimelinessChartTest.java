@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.summary.ReviewSummaries;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.Northshire;
 import org.candour.engine.TestDates;

@@ -18,7 +18,7 @@ import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.ReadKind;

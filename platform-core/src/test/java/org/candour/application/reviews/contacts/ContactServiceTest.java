@@ -25,7 +25,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailItem;
 import org.candour.application.messaging.mail.MailOutbox;
-import org.candour.document.pdf.Letterhead;
+import org.candour.document.write.pdf.Letterhead;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;

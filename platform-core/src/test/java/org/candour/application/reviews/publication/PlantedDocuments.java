@@ -36,8 +36,8 @@ import org.apache.poi.wp.usermodel.HeaderFooterType;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFRun;
-import org.candour.document.inspect.TextLocation;
-import org.candour.document.text.SampleFiles;
+import org.candour.document.read.inspect.TextLocation;
+import org.candour.document.read.text.SampleFiles;
 
 /** Builds documents with a text planted in one place. */
 final class PlantedDocuments {

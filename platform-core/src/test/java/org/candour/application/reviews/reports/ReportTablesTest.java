@@ -10,7 +10,7 @@ import org.candour.application.Siblings;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.sections.SectionGap;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;

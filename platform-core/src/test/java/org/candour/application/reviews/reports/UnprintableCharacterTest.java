@@ -11,7 +11,7 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;

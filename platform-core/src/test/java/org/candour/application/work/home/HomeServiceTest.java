@@ -19,7 +19,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.CaseRow;

@@ -14,7 +14,7 @@ import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.UnconfirmedAttendanceRow;
 import org.candour.application.common.store.actions.ActionRepository;

@@ -13,7 +13,7 @@ import org.candour.application.PanelFixture;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.SearchScenario;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;

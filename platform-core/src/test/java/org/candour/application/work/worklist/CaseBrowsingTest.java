@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.persistence.BulkCaseInserter;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;

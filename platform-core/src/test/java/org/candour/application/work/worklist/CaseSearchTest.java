@@ -12,7 +12,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.people.partnerships.PartnershipService;

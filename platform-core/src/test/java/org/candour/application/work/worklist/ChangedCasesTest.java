@@ -15,7 +15,7 @@ import org.candour.application.PanelFixture;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ChangedCases;
 import org.candour.domain.criteria.Value;
 import org.candour.persistence.OnDatabase;

@@ -10,7 +10,7 @@ import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ListingRepository;
 import org.candour.domain.framework.Framework;

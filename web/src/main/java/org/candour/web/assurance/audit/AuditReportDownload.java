@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
 import java.util.Optional;
 import org.candour.application.assurance.audit.AuditReportService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads an audit's report. */

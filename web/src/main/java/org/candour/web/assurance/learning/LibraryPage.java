@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.common.request.Caller;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.domain.learning.Theme;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.cases.family.SubjectChronology;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.PartialDate;

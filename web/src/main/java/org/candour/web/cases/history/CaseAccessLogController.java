@@ -10,7 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.web.cases.CaseAccessLogPage;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.AgencyReturn;

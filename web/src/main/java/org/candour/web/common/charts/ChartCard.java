@@ -1,8 +1,8 @@
 package org.candour.web.common.charts;
 
 import java.util.List;
-import org.candour.document.chart.Chart;
-import org.candour.document.chart.Plot;
+import org.candour.document.write.chart.Chart;
+import org.candour.document.write.chart.Plot;
 import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
 

@@ -9,7 +9,7 @@ import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportPreview.ColumnMatch;
 import org.candour.application.common.imports.ImportPreview.SheetMatch;
 import org.candour.application.common.imports.ImportPreview.Taken;
-import org.candour.document.table.TableFile;
+import org.candour.document.read.table.TableFile;
 import org.candour.domain.form.Option;
 import org.candour.domain.rule.Plural;
 import org.candour.web.common.form.Question;

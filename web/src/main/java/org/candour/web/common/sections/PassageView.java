@@ -3,8 +3,8 @@ package org.candour.web.common.sections;
 import java.util.List;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.reviews.reports.ReportSection;
-import org.candour.document.pdf.ListHtml;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.ListHtml;
+import org.candour.document.write.pdf.Passage;
 import org.candour.web.common.SafeHtml;
 
 /** One passage of a report on a page, for {@code sections/passages.vm}. */

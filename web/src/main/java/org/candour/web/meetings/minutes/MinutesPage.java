@@ -8,7 +8,7 @@ import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.records.erasure.ErasureScope;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.application.common.request.PolicyTemplate;
+import org.candour.application.common.policytext.PolicyTemplate;
 import org.candour.application.people.admin.NewPartnership;
 import org.candour.application.people.admin.TenantAdminService;
 import org.candour.web.common.Page;

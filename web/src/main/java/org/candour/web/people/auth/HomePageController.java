@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ListRows.Membership;
+import org.candour.application.common.lists.ListRows.Membership;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PendingInvitationService;

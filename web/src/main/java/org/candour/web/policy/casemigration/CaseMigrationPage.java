@@ -2,7 +2,7 @@ package org.candour.web.policy.casemigration;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.policy.casemigration.CaseMigrationView;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.policy.casemigration.DryRunView;

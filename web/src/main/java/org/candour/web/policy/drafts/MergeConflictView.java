@@ -2,7 +2,7 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
 import org.candour.config.form.EditablePolicy;

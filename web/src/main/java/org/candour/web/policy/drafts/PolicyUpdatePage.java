@@ -1,7 +1,7 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.application.common.request.BundledUpdate;
+import org.candour.application.common.policytext.BundledUpdate;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.PolicyUpdateService;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.candour.application.common.command.PolicyDraftCommand;
-import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;

@@ -2,8 +2,8 @@ package org.candour.web.records.audittrail;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 import org.candour.application.records.audittrail.RefusedCommandView;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.common.Link;

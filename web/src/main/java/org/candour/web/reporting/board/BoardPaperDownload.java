@@ -9,7 +9,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.reporting.board.BoardOverviewService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.RateLimit;

@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.reporting.board.BoardOverviewService;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;

@@ -6,7 +6,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.charts.ChartCard;

@@ -7,7 +7,7 @@ import jakarta.ws.rs.PathParam;
 import java.util.Optional;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.ReportKey;
-import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads a report on a period. */

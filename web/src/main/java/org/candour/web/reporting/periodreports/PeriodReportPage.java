@@ -5,7 +5,7 @@ import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportTable;
-import org.candour.document.chart.Chart;
+import org.candour.document.write.chart.Chart;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;

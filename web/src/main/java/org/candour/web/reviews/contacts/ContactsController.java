@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.reviews.contacts.ContactService;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.application.work.worklist.ListService;

@@ -2,8 +2,8 @@ package org.candour.web.work.worklist;
 
 import java.time.Instant;
 import java.util.List;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ListRows;
 import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.home.HomeView;
 import org.candour.domain.time.EventTime;

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.work.home.HomeToday;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.document.pdf.FrontSection;
+import org.candour.document.write.pdf.FrontSection;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.candour.application.cases.referral.SentReferral;
-import org.candour.application.common.request.PolicyTemplate;
+import org.candour.application.common.policytext.PolicyTemplate;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Meaning;

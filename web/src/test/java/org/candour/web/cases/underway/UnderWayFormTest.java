@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.AddReviewUnderWay;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.tenancy.PartnershipId;

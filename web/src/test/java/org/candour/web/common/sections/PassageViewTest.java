@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.sections.ReportText;
-import org.candour.document.pdf.Passage;
+import org.candour.document.write.pdf.Passage;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.Test;
 

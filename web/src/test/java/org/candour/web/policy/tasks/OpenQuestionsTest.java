@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.request.TemplateParameters;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.config.FrameworkReader;
 import org.candour.config.TemplateCatalogue;

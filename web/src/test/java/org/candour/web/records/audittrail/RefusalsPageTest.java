@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.audittrail.RefusedCommandView;
 import org.candour.domain.rule.Rule;
 import org.candour.web.CasePageFixture;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.request.ListRows;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.subjectaccess.BundlePreview;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;

@@ -1,0 +1,450 @@
+package org.candour.application.common.lists;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.ReviewProgressRow;
+import org.candour.domain.time.EventTime;
+
+/** The row types of the list pages. */
+public final class ListRows {
+  private ListRows() {}
+
+  /** The cap on counts shown on a page. An exact count would get slower with every case. */
+  public static final int COUNT_CAP = 1_000;
+
+  /**
+   * A page of rows, numbered from 1.
+   *
+   * @param more whether the total is capped and more rows exist
+   */
+  public record Page<T>(List<T> rows, int number, int size, long total, boolean more) {
+    public Page {
+      rows = List.copyOf(rows);
+    }
+
+    /** Creates a page with an exact total. */
+    public Page(List<T> rows, int number, int size, long total) {
+      this(rows, number, size, total, false);
+    }
+
+    /** Page {@code number} of a complete list. */
+    public static <T> Page<T> of(List<T> all, int number, int size) {
+      return new Page<>(
+          all.stream().skip((number - 1L) * size).limit(size).toList(), number, size, all.size());
+    }
+
+    /** Returns the number of pages, at least one. */
+    public int pages() {
+      return (int) Math.max(1, (total + size - 1) / size);
+    }
+  }
+
+  /**
+   * Cases with the cursor from which the client continues reading.
+   *
+   * @param more whether more results are available immediately
+   */
+  public record WithCursor<T>(T cases, String mark, boolean more) {}
+
+  /** A partnership in which a user has a role. */
+  public record Membership(String partnership, String name) {}
+
+  /**
+   * A row in the case list.
+   *
+   * @param initials the initials of the case's subject; empty while no name is known
+   * @param subject the subject's name for the business unit, otherwise the initials
+   * @param overdueFrom its earliest missed deadline; a target date is never one
+   * @param reviews the progress of the reviews that the user may see
+   * @param found what matched the search; empty for a match by reference or if there was no search
+   */
+  public record CaseRow(
+      String reference,
+      String title,
+      String reviewType,
+      String status,
+      EventTime received,
+      Optional<Instant> nextDue,
+      Optional<Instant> overdueFrom,
+      String initials,
+      String subject,
+      List<ReviewLine> reviews,
+      Optional<Found> found) {
+    /** Whether it was opened by mistake or passed on, so that its reviews' stages would mislead. */
+    public boolean wasClosedEarly() {
+      return status.equals(JournalWriter.MISTAKE) || wasPassedOn();
+    }
+
+    /** Returns the date that a list shows: a missed deadline comes before an older target. */
+    public Optional<Instant> listedDue() {
+      return overdueFrom.or(() -> nextDue);
+    }
+
+    public boolean wasPassedOn() {
+      return status.equals(JournalWriter.PASSED_ON);
+    }
+
+    /** Returns the status formatted for display. */
+    public String statusLabel() {
+      if (wasPassedOn()) {
+        return "Passed to another area";
+      }
+      return status.substring(0, 1).toUpperCase(Locale.UK) + status.substring(1).replace('-', ' ');
+    }
+  }
+
+  /** The progress of one review in the case list. */
+  public record ReviewLine(String typeName, ReviewProgressRow progress) {}
+
+  /**
+   * A task in a list that spans cases.
+   *
+   * @param subject the name or initials of the case's subject; may be empty
+   */
+  public record OpenTask(String reference, String subject, org.candour.engine.tasks.Task task) {}
+
+  /**
+   * Where a search matched a case.
+   *
+   * @param sequence the matching entry; 0 for a match elsewhere
+   * @param title what matched, in words; empty for a name
+   * @param meeting the meeting whose minutes match
+   */
+  public record Found(
+      Source source,
+      long sequence,
+      String title,
+      Optional<org.candour.application.common.store.MeetingRow> meeting) {
+    /** The kinds of text that are searched. */
+    public enum Source {
+      NAME,
+      ENTRY,
+      MINUTES,
+      NOTE
+    }
+
+    /** In the name of the person whom the case is about. */
+    public static Found byName() {
+      return new Found(Source.NAME, 0, "", Optional.empty());
+    }
+
+    /** In the name or date of birth of a relative. */
+    public static Found byRelative() {
+      return new Found(Source.NAME, 0, "Family or household member", Optional.empty());
+    }
+
+    /** In an entry. */
+    public static Found in(long sequence, String title) {
+      return new Found(Source.ENTRY, sequence, title, Optional.empty());
+    }
+
+    /** In the notes on the case's item in a meeting's minutes. */
+    public static Found inMinutes(
+        org.candour.application.common.store.MeetingRow meeting, String title) {
+      return new Found(Source.MINUTES, 0, "Minutes of the " + title, Optional.of(meeting));
+    }
+
+    /** In one of the user's own notes. */
+    public static Found inOwnNote() {
+      return new Found(Source.NOTE, 0, "Your notes", Optional.empty());
+    }
+  }
+
+  /**
+   * A row in the work list.
+   *
+   * @param reference the case reference; empty for recurring work outside any case
+   * @param outside the body, for recurring work outside any case
+   * @param closed the reason its last day is not a working day; empty if it is one
+   * @param status a status text, if the due date alone does not convey the status
+   * @param unassignedReason a warning that no one is appointed to do the work; otherwise empty
+   * @param task the task within its case; empty if it belongs to no case
+   */
+  public record WorkRow(
+      String reference,
+      String title,
+      String stepName,
+      String rule,
+      String responsiblePartyName,
+      Instant dueBefore,
+      boolean overdue,
+      boolean mine,
+      Optional<Outside> outside,
+      Optional<String> closed,
+      Optional<String> status,
+      Optional<String> unassignedReason,
+      Optional<Task> task) {
+    /** Creates a row that is not linked to a step of a case. */
+    public WorkRow(
+        String reference,
+        String title,
+        String stepName,
+        String rule,
+        String responsiblePartyName,
+        Instant dueBefore,
+        boolean overdue,
+        boolean mine,
+        Optional<Outside> outside,
+        Optional<String> closed,
+        Optional<String> status,
+        Optional<String> nobody) {
+      this(
+          reference,
+          title,
+          stepName,
+          rule,
+          responsiblePartyName,
+          dueBefore,
+          overdue,
+          mine,
+          outside,
+          closed,
+          status,
+          nobody,
+          Optional.empty());
+    }
+
+    /** Creates a row for a deadline in a case. */
+    public WorkRow(
+        String reference,
+        String title,
+        String stepName,
+        String rule,
+        String responsiblePartyName,
+        Instant dueBefore,
+        boolean overdue,
+        boolean mine) {
+      this(
+          reference,
+          title,
+          stepName,
+          rule,
+          responsiblePartyName,
+          dueBefore,
+          overdue,
+          mine,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** Returns a copy with the reason its last day is not a working day. */
+    public WorkRow closed(Optional<String> why) {
+      return with(why, status, unassignedReason, task);
+    }
+
+    public WorkRow withMine(boolean own) {
+      return new WorkRow(
+          reference,
+          title,
+          stepName,
+          rule,
+          responsiblePartyName,
+          dueBefore,
+          overdue,
+          own,
+          outside,
+          closed,
+          status,
+          unassignedReason,
+          task);
+    }
+
+    /** Returns a copy with a status text. */
+    public WorkRow withStatus(Optional<String> how) {
+      return with(closed, how, unassignedReason, task);
+    }
+
+    /** Returns a copy with a warning that no one is appointed to do the work. */
+    public WorkRow unassignedReason(Optional<String> message) {
+      return with(closed, status, message, task);
+    }
+
+    /** Returns a copy linked to a task in its case. */
+    public WorkRow of(Task task) {
+      return with(closed, status, unassignedReason, Optional.of(task));
+    }
+
+    private WorkRow with(
+        Optional<String> why, Optional<String> how, Optional<String> message, Optional<Task> task) {
+      return new WorkRow(
+          reference,
+          title,
+          stepName,
+          rule,
+          responsiblePartyName,
+          dueBefore,
+          overdue,
+          mine,
+          outside,
+          why,
+          how,
+          message,
+          task);
+    }
+  }
+
+  /**
+   * Identifies a task in a case.
+   *
+   * @param review the review; empty for a duty of the case itself, and for a task that is not a
+   *     step
+   * @param step the id of the step, action or note
+   * @param initials the initials of the case's subject; empty while no name is known
+   * @param subject the subject's name for the business unit, otherwise the initials
+   */
+  public record Task(
+      Kind kind, Optional<String> review, String step, String initials, String subject) {
+    /** The type of a task. */
+    public enum Kind {
+      STEP,
+      /** An action that follows a review. */
+      ACTION,
+      /** A task that the viewer set for themselves. */
+      OWN
+    }
+  }
+
+  /**
+   * A filter on the work list.
+   *
+   * @param mine whether to show and count only the caller's own work
+   * @param due all items, overdue items or those due within a week
+   */
+  public record WorkFilter(boolean mine, Due due, Ownership ownership) {
+    public WorkFilter(boolean mine, Due due) {
+      this(mine, due, Ownership.CURRENT_TASKS);
+    }
+
+    /** What counts as a person's own work. */
+    public enum Ownership {
+      /** The tasks that they can do now. */
+      CURRENT_TASKS,
+      /**
+       * All that their posts, agencies and groups owe, even if it must wait. For API versions
+       * before 2026-12-30.
+       */
+      ALL_OWED
+    }
+
+    /** A filter on the due date. */
+    public enum Due {
+      ALL,
+      OVERDUE,
+      WEEK;
+
+      /** Returns the value used in URLs. */
+      public String code() {
+        return name().toLowerCase(Locale.ROOT);
+      }
+
+      /** Parses a code, defaulting to {@code ALL}. */
+      public static Due of(String code) {
+        return Arrays.stream(values())
+            .filter(due -> due.code().equals(code))
+            .findFirst()
+            .orElse(ALL);
+      }
+    }
+  }
+
+  /**
+   * Identifies recurring work that belongs to no case.
+   *
+   * @param body the body id; empty for a duty that belongs to no body
+   * @param duty the duty; empty for a required meeting
+   */
+  public record Outside(String body, Optional<String> duty) {}
+
+  /**
+   * What is left without a holder when an appointment ends.
+   *
+   * @param seats one sentence for each seat or post that falls vacant
+   * @param due the deadlines that become unassigned, earliest first
+   */
+  public record LeftVacant(List<String> seats, List<WorkRow> due) {
+    public LeftVacant {
+      seats = List.copyOf(seats);
+      due = List.copyOf(due);
+    }
+
+    /** Returns whether everything is still covered by others. */
+    public boolean isEmpty() {
+      return seats.isEmpty() && due.isEmpty();
+    }
+  }
+
+  /**
+   * A meeting record in a case that the user has not yet confirmed.
+   *
+   * @param sequence the sequence number of the entry that depends on the meeting
+   * @param waits whether that entry takes effect only once confirmed
+   */
+  public record ToConfirm(String reference, long sequence, Instant recorded, boolean waits) {}
+
+  /**
+   * A row in the meeting list.
+   *
+   * @param closed the reason the meeting day is not a working day; empty if it is one
+   */
+  public record MeetingRow(
+      String body,
+      String bodyName,
+      String meeting,
+      EventTime startsAt,
+      int items,
+      Optional<String> closed) {}
+
+  /**
+   * An access log entry: a user opened a case or was refused access.
+   *
+   * @param name the user's name, or a placeholder if they are unknown in the partnership
+   * @param capacity their roles at the time; empty if they had none
+   * @param part a description of the part accessed; empty for the whole case
+   */
+  public record AccessLogRow(
+      Instant at, String name, String capacity, ReadKind kind, String part, boolean refused) {}
+
+  /**
+   * The counts at the top of the work list. On a page, a value above {@link #COUNT_CAP} means only
+   * that the cap was exceeded.
+   */
+  public record Counts(long openCases, long overdue, long dueThisWeek) {}
+
+  /** A page of dated tasks, with counts that are capped as in {@link Counts}. */
+  public record Tasks(long overdue, long dueThisWeek, Page<WorkRow> due) {}
+
+  /** A pending request for access to a case. */
+  public record RequestRow(String reference, String name, EventTime asked, String subject) {}
+
+  /**
+   * One user's work list.
+   *
+   * @param requests the access requests that await the business unit; empty for other users
+   * @param toConfirm the meeting records that the user has not yet confirmed
+   * @param toApprove the policy version that awaits the user's approval
+   */
+  public record Work(
+      Counts counts,
+      Page<WorkRow> due,
+      List<MeetingRow> meetings,
+      List<RequestRow> requests,
+      List<ToConfirm> toConfirm,
+      Optional<Integer> toApprove) {
+    /** Creates a work list with no version to approve. */
+    public Work(
+        Counts counts,
+        Page<WorkRow> due,
+        List<MeetingRow> meetings,
+        List<RequestRow> requests,
+        List<ToConfirm> toConfirm) {
+      this(counts, due, meetings, requests, toConfirm, Optional.empty());
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package org.candour.application.common.projection;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.application.common.store.actions.ActionRow;
+import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+
+/** Derives a case's rows in the action projection from its assessment. */
+public record ActionProjector(CaseFile caseFile, Assessment assessment) {
+  public void write(Store.Tx tx, PartnershipId partnership, String caseId) {
+    // An action that was withdrawn still has a row to remove.
+    if (caseFile.journal().stream().anyMatch(entry -> entry.event() instanceof ActionAgreed)) {
+      tx.repository(ActionRepository.class)
+          .replace(
+              partnership,
+              caseId,
+              assessment.plan().actions().stream().map(action -> row(caseId, action)).toList());
+    }
+  }
+
+  private ActionRow row(String caseId, ActionStatus action) {
+    Optional<ReviewStatus> review = assessment.review(action.review());
+    return new ActionRow(
+        caseId,
+        action.action(),
+        review.map(found -> found.type().id()).orElse(""),
+        action.agency(),
+        action.person(),
+        action.dates().binding(),
+        action.state(),
+        review.map(
+            found -> new ActionRow.Source(found.review(), found.version(), entries(action))));
+  }
+
+  /**
+   * Returns the entries about an action, its recommendation and its files, with their corrections.
+   */
+  private List<Long> entries(ActionStatus action) {
+    Set<Long> sequences = new LinkedHashSet<>();
+    for (JournalEntry entry : caseFile.journal()) {
+      if (describes(entry.event(), action)
+          || ReviewJournalIndex.targetEntry(entry.event())
+              .filter(sequences::contains)
+              .isPresent()) {
+        sequences.add(entry.sequence());
+      }
+    }
+    return List.copyOf(sequences);
+  }
+
+  private static boolean describes(JournalEvent event, ActionStatus action) {
+    if (event instanceof ActionEvent update) {
+      return update.action().equals(action.action());
+    }
+    if (event instanceof Recommended made) {
+      return action.recommendation().equals(Optional.of(made.recommendation()));
+    }
+    return event instanceof FileAttached file
+        && file.of().equals(Optional.of(new ReviewStepKey(action.review(), action.action())));
+  }
+}

@@ -1,0 +1,31 @@
+package org.candour.application.common.projection;
+
+import java.util.List;
+import org.candour.application.common.store.CaseProgress;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.LazyList;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
+
+/**
+ * A case with what the engine derives from it. A command passes it to every projection and
+ * listener, so that nothing is derived twice.
+ *
+ * @param tasks all its tasks, which may be derived on first use
+ */
+public record DerivedCase(CaseFile caseFile, Assessment assessment, List<Task> tasks) {
+  public DerivedCase(CaseFile caseFile, Assessment assessment) {
+    this(caseFile, assessment, new LazyList<>(new CaseTasks(caseFile, assessment)::all));
+  }
+
+  /** Returns a copy with the case's final reference, which no task depends on. */
+  public DerivedCase withReference(String reference) {
+    return new DerivedCase(caseFile, assessment.withReference(reference), tasks);
+  }
+
+  /** Derives the rows of the reviews and tasks. */
+  public CaseProgress progress() {
+    return new ProgressProjector(caseFile, assessment).project(tasks);
+  }
+}

@@ -1,9 +1,0 @@
-package org.candour.document.chart;
-
-import java.util.List;
-
-/** The data of a chart's picture. */
-public sealed interface Plot permits StackedBars, BarGrid, DotPlot {
-
-  List<LegendEntry> legend();
-}

@@ -1,5 +1,0 @@
-/** Charts, written as SVG for pages and as pictures for PDF and Word, each with a table. */
-@NullMarked
-package org.candour.document.chart;
-
-import org.jspecify.annotations.NullMarked;

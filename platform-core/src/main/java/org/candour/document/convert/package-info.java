@@ -1,5 +1,0 @@
-/** Converts Office and OpenDocument files to PDF with LibreOffice, where it is installed. */
-@NullMarked
-package org.candour.document.convert;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Simple vector drawings, written as SVG for pages and as PNG for documents. */
-@NullMarked
-package org.candour.document.drawing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Identifies office files and opens their containers within fixed limits. */
-@NullMarked
-package org.candour.document.office;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,203 @@
+package org.candour.document.read.text;
+
+import java.awt.Dimension;
+import java.awt.geom.AffineTransform;
+import java.awt.geom.Rectangle2D;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.poi.hslf.usermodel.HSLFSlideShow;
+import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
+import org.apache.poi.sl.usermodel.GroupShape;
+import org.apache.poi.sl.usermodel.PaintStyle;
+import org.apache.poi.sl.usermodel.PictureShape;
+import org.apache.poi.sl.usermodel.PlaceableShape;
+import org.apache.poi.sl.usermodel.Shape;
+import org.apache.poi.sl.usermodel.Sheet;
+import org.apache.poi.sl.usermodel.Slide;
+import org.apache.poi.sl.usermodel.SlideShow;
+import org.apache.poi.sl.usermodel.TableCell;
+import org.apache.poi.sl.usermodel.TableShape;
+import org.apache.poi.sl.usermodel.TextParagraph;
+import org.apache.poi.sl.usermodel.TextRun;
+import org.apache.poi.sl.usermodel.TextShape;
+import org.apache.poi.xslf.usermodel.XMLSlideShow;
+import org.apache.poi.xslf.usermodel.XSLFShape;
+import org.apache.xmlbeans.XmlObject;
+import org.candour.document.read.office.ZipContainer;
+import org.candour.document.read.text.DocumentText.Feature;
+import org.jspecify.annotations.Nullable;
+import org.openxmlformats.schemas.drawingml.x2006.main.CTNonVisualDrawingProps;
+
+/** Reads PowerPoint slides, without hidden slides, hidden shapes, covered text or speaker notes. */
+final class SlidesText {
+
+  /** Boxes that overlap by fewer points than this only touch. */
+  private static final double MIN_OVERLAP = 4;
+
+  private SlidesText() {}
+
+  /** A shape with its bounds on the slide. */
+  private record Placed(Shape<?, ?> shape, Rectangle2D bounds, boolean opaque) {
+    boolean isUnder(Placed later) {
+      Rectangle2D overlap = bounds.createIntersection(later.bounds);
+      return later.opaque && Math.min(overlap.getWidth(), overlap.getHeight()) >= MIN_OVERLAP;
+    }
+  }
+
+  static void readPptx(ZipContainer zip, TextCollector text)
+      throws IOException, InvalidFormatException {
+    read(new XMLSlideShow(zip.openPackage()), text);
+  }
+
+  static void readPpt(byte[] file, TextCollector text) throws IOException {
+    try (HSLFSlideShow show = new HSLFSlideShow(new ByteArrayInputStream(file))) {
+      read(show, text);
+    }
+  }
+
+  private static void read(SlideShow<?, ?> show, TextCollector text) {
+    Dimension size = show.getPageSize();
+    for (Slide<?, ?> slide : show.getSlides()) {
+      if (!slide.isHidden()) {
+        text.heading("Slide " + slide.getSlideNumber());
+        List<Placed> shapes = new ArrayList<>();
+        for (Shape<?, ?> shape : slide.getShapes()) {
+          if (isOnSlide(shape.getAnchor(), size)) {
+            place(shape, new AffineTransform(), shapes);
+          }
+        }
+        List<Placed> behind = masterShapes(slide);
+        int background = SlideColours.background(slide);
+        for (int i = 0; i < shapes.size(); i++) {
+          Placed shape = shapes.get(i);
+          if (hasText(shape.shape()) && shapes.stream().skip(i + 1L).anyMatch(shape::isUnder)) {
+            text.note(Feature.COVERED_TEXT);
+            text.paragraph(TextCollector.BAR);
+          } else {
+            read(shape.shape(), paper(shape, behind, background), text);
+          }
+          behind.add(shape);
+        }
+      }
+    }
+  }
+
+  /** Lists the visible shapes from back to front, with groups replaced by their members. */
+  private static void place(Shape<?, ?> shape, AffineTransform parent, List<Placed> shapes) {
+    if (isHidden(shape)) {
+      return;
+    }
+    Rectangle2D at = Objects.requireNonNullElseGet(shape.getAnchor(), Rectangle2D.Double::new);
+    AffineTransform toSlide = new AffineTransform(parent);
+    if (shape instanceof PlaceableShape<?, ?> turned) {
+      toSlide.rotate(Math.toRadians(turned.getRotation()), at.getCenterX(), at.getCenterY());
+    }
+    if (shape instanceof GroupShape<?, ?> group && !(shape instanceof TableShape<?, ?>)) {
+      Rectangle2D inside = group.getInteriorAnchor();
+      if (!inside.isEmpty()) {
+        toSlide.translate(at.getX(), at.getY());
+        toSlide.scale(at.getWidth() / inside.getWidth(), at.getHeight() / inside.getHeight());
+        toSlide.translate(-inside.getX(), -inside.getY());
+      }
+      group.getShapes().forEach(member -> place(member, toSlide, shapes));
+    } else {
+      shapes.add(
+          new Placed(shape, toSlide.createTransformedShape(at).getBounds2D(), isOpaque(shape)));
+    }
+  }
+
+  private static boolean isOpaque(Shape<?, ?> shape) {
+    return shape instanceof PictureShape<?, ?>
+        || shape instanceof TableShape<?, ?>
+        || (shape instanceof TextShape<?, ?> drawn && isFilled(drawn));
+  }
+
+  private static boolean isFilled(TextShape<?, ?> shape) {
+    PaintStyle paint = shape.getFillStyle().getPaint();
+    return paint instanceof PaintStyle.SolidPaint ? shape.getFillColor() != null : paint != null;
+  }
+
+  private static boolean hasText(Shape<?, ?> shape) {
+    return shape instanceof TableShape<?, ?>
+        || (shape instanceof TextShape<?, ?> box
+            && box.getText() != null
+            && !box.getText().isBlank());
+  }
+
+  private static boolean isOnSlide(@Nullable Rectangle2D at, Dimension slide) {
+    return at == null || at.isEmpty() || at.intersects(0, 0, slide.getWidth(), slide.getHeight());
+  }
+
+  private static List<Placed> masterShapes(Sheet<?, ?> sheet) {
+    Sheet<?, ?> master = sheet.getMasterSheet();
+    if (master == null) {
+      return new ArrayList<>();
+    }
+    List<Placed> shapes = masterShapes(master);
+    for (Shape<?, ?> shape : master.getShapes()) {
+      if (!(shape instanceof TextShape<?, ?> box && box.isPlaceholder())) {
+        place(shape, new AffineTransform(), shapes);
+      }
+    }
+    return shapes;
+  }
+
+  /** Returns the colour behind the middle of a shape. */
+  private static int paper(Placed shape, List<Placed> behind, int background) {
+    int paper = background;
+    for (Placed earlier : behind) {
+      if (earlier.opaque()
+          && earlier.bounds().contains(shape.bounds().getCenterX(), shape.bounds().getCenterY())) {
+        paper = SlideColours.fill(earlier.shape(), paper);
+      }
+    }
+    return paper;
+  }
+
+  private static void readText(TextShape<?, ?> box, int behind, TextCollector text) {
+    int paper =
+        box instanceof TableCell<?, ?> || isFilled(box) ? SlideColours.fill(box, behind) : behind;
+    for (TextParagraph<?, ?, ?> paragraph : box.getTextParagraphs()) {
+      for (TextRun run : paragraph.getTextRuns()) {
+        text.append(
+            Objects.requireNonNullElse(run.getRawText(), ""), SlideColours.appearance(run, paper));
+      }
+      text.endParagraph(false);
+    }
+  }
+
+  private static void read(Shape<?, ?> shape, int paper, TextCollector text) {
+    if (shape instanceof TableShape<?, ?> table) {
+      text.startTable();
+      for (int row = 0; row < table.getNumberOfRows(); row++) {
+        for (int column = 0; column < table.getNumberOfColumns(); column++) {
+          TableCell<?, ?> cell = table.getCell(row, column);
+          if (cell != null) {
+            readText(cell, paper, text);
+          }
+          text.endCell();
+        }
+        text.endRow();
+      }
+      text.endTable();
+    } else if (shape instanceof TextShape<?, ?> box && box.getText() != null) {
+      readText(box, paper, text);
+    } else if (shape instanceof PictureShape<?, ?>) {
+      text.note(Feature.PICTURES);
+    }
+  }
+
+  private static boolean isHidden(Shape<?, ?> shape) {
+    if (shape instanceof XSLFShape modern) {
+      for (XmlObject found : modern.getXmlObject().selectPath("./*/*")) {
+        if (found instanceof CTNonVisualDrawingProps properties && properties.getHidden()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,201 @@
+package org.candour.document.read.text;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.candour.document.ControlCharacters;
+import org.candour.document.read.text.DocumentText.Block;
+import org.candour.document.read.text.DocumentText.Enclosure;
+import org.candour.document.read.text.DocumentText.Feature;
+import org.candour.document.read.visible.Appearance;
+import org.candour.document.read.visible.VisibleText;
+
+/** Builds a {@link DocumentText} from a reader's events, and stops the reader at the limits. */
+final class TextCollector {
+  /** Stands for text under a black highlight. */
+  static final String BAR = VisibleText.BAR;
+
+  /** What a cell counts for, so that empty cells are bounded too. */
+  private static final int CELL_COST = 4;
+
+  private final List<Block> blocks = new ArrayList<>();
+  private final Set<Feature> features = EnumSet.noneOf(Feature.class);
+  private final List<Enclosure> enclosures = new ArrayList<>();
+  private final Deque<OpenTable> tables = new ArrayDeque<>();
+  private VisibleText line = new VisibleText();
+  private final long deadline;
+  private int charactersLeft;
+  private int bodyStart;
+  private int bodyEnd = Integer.MAX_VALUE;
+
+  /** Unwinds a reader when a limit on time or size is reached. */
+  static final class LimitReachedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private static final class OpenTable {
+    final List<List<DocumentText.TableCell>> rows = new ArrayList<>();
+    final List<DocumentText.TableCell> row = new ArrayList<>();
+    final List<Block> cell = new ArrayList<>();
+    final SpannedColumns columns = new SpannedColumns();
+  }
+
+  TextCollector(TextExtractor.Limits limits) {
+    this.deadline = System.nanoTime() + limits.time().toNanos();
+    this.charactersLeft = limits.characters();
+  }
+
+  void note(Feature feature) {
+    features.add(feature);
+  }
+
+  /** Marks the blocks so far as headers. */
+  void startBody() {
+    bodyStart = blocks.size();
+  }
+
+  /** Marks the blocks that follow as notes and footers. */
+  void endBody() {
+    bodyEnd = blocks.size();
+  }
+
+  void enclose(Enclosure enclosure) {
+    enclosures.add(enclosure);
+  }
+
+  /** Adds text to the current paragraph. */
+  void append(String text) {
+    append(text, Appearance.PLAIN);
+  }
+
+  void append(String text, Appearance look) {
+    if (!look.hidden() && !look.isLegible() && !text.isBlank()) {
+      note(Feature.UNSEEN_TEXT);
+    }
+    line.append(text.substring(0, Math.min(text.length(), Math.max(0, charactersLeft))), look);
+    spend(text.length());
+  }
+
+  /** Adds a remark to the current paragraph. */
+  void remark(String sentence) {
+    line.remark(sentence);
+  }
+
+  /** Stops a reader that is taking too long, even if it finds no text. */
+  void checkTime() {
+    spend(0);
+  }
+
+  private void spend(int characters) {
+    charactersLeft -= characters;
+    if (charactersLeft < 0 || System.nanoTime() - deadline >= 0) {
+      throw new LimitReachedException();
+    }
+  }
+
+  void paragraph(String text) {
+    append(text);
+    endParagraph(false);
+  }
+
+  void heading(String text) {
+    append(text);
+    endParagraph(true);
+  }
+
+  void endParagraph(boolean heading) {
+    VisibleText ended = line;
+    line = new VisibleText();
+    String text = clean(ended.text());
+    if (text.contains(BAR)) {
+      note(Feature.BLACKED_OUT);
+    }
+    if (heading && !text.isEmpty()) {
+      add(new DocumentText.Heading(text, ended.remarks()));
+    } else if (!text.isEmpty() || !ended.remarks().isEmpty()) {
+      add(new DocumentText.Paragraph(text, clean(ended.whollyStruck()), ended.remarks()));
+    }
+  }
+
+  private static String clean(String text) {
+    return ControlCharacters.toWhitespace(text).replace('\t', ' ').strip();
+  }
+
+  private void add(Block block) {
+    (inTable() ? tables.element().cell : blocks).add(block);
+  }
+
+  boolean inTable() {
+    return !tables.isEmpty();
+  }
+
+  void startTable() {
+    endParagraph(false);
+    tables.push(new OpenTable());
+  }
+
+  void cell(String text) {
+    append(text);
+    endCell();
+  }
+
+  void endCell() {
+    endCell("", false);
+  }
+
+  void endCell(String fill, boolean continued) {
+    closeCell(fill, continued);
+    spend(CELL_COST);
+  }
+
+  /** Widens the cell that has just ended by one column. */
+  void spanColumn() {
+    OpenTable table = tables.element();
+    table.row.add(table.columns.span(table.rows.size(), table.row.size()));
+    spend(CELL_COST);
+  }
+
+  private void closeCell(String fill, boolean continued) {
+    endParagraph(false);
+    if (inTable()) {
+      OpenTable table = tables.element();
+      table.row.add(new DocumentText.TableCell(List.copyOf(table.cell), fill, continued));
+      table.cell.clear();
+    }
+  }
+
+  void endRow() {
+    if (inTable() && !tables.element().row.isEmpty()) {
+      tables.element().rows.add(List.copyOf(tables.element().row));
+      tables.element().row.clear();
+    }
+  }
+
+  void endTable() {
+    if (!inTable()) {
+      return;
+    }
+    endParagraph(false);
+    if (!tables.element().cell.isEmpty()) {
+      closeCell("", false);
+    }
+    endRow();
+    OpenTable table = tables.pop();
+    List<List<DocumentText.TableCell>> rows = table.columns.joined(table.rows);
+    if (rows.stream().flatMap(List::stream).anyMatch(cell -> !cell.blocks().isEmpty())) {
+      add(new DocumentText.Table(rows));
+    }
+  }
+
+  DocumentText finish() {
+    while (inTable()) {
+      endTable();
+    }
+    endParagraph(false);
+    return new DocumentText(
+        blocks, features, enclosures, blocks.subList(bodyStart, Math.min(bodyEnd, blocks.size())));
+  }
+}

@@ -1,0 +1,78 @@
+package org.candour.document.read.text;
+
+import java.io.IOException;
+import java.time.Duration;
+import javax.xml.stream.XMLStreamException;
+import org.apache.poi.EncryptedDocumentException;
+import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
+import org.apache.poi.util.RecordFormatException;
+import org.candour.document.read.office.ZipContainer;
+import org.candour.document.read.text.DocumentText.Feature;
+import org.candour.document.read.text.TextCollector.LimitReachedException;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
+
+/**
+ * Reads the visible text and tables of a file. Hidden text, deleted text, comments, speaker notes
+ * and hidden rows, columns, sheets, slides and layers are left out. Nothing is written to disk.
+ *
+ * <pre>{@code
+ * String text = TextExtractor.extract(bytes, "application/pdf", Limits.DEFAULT).plainText();
+ * }</pre>
+ */
+public final class TextExtractor {
+  /** Larger files are refused, because a file is read in memory. */
+  public static final int MAX_FILE_BYTES = 60 << 20;
+
+  private TextExtractor() {}
+
+  /** When either limit is reached, the text so far is returned as {@link Feature#TRUNCATED}. */
+  public record Limits(int characters, Duration time) {
+    public static final Limits DEFAULT = new Limits(2_000_000, Duration.ofSeconds(20));
+  }
+
+  /**
+   * Returns the text, which is empty for a picture.
+   *
+   * @param mediaType the stored type of the file; see {@link DocumentFormat#of}
+   */
+  public static DocumentText extract(byte[] file, String mediaType, Limits limits)
+      throws UnreadableFileException {
+    TextCollector text = new TextCollector(limits);
+    try {
+      read(file, DocumentFormat.of(file, mediaType), text);
+    } catch (LimitReachedException e) {
+      text.note(Feature.TRUNCATED);
+    } catch (EncryptedDocumentException e) {
+      throw new UnreadableFileException(Reason.LOCKED);
+    } catch (RecordFormatException e) { // POI refuses to allocate what the file asks for
+      throw new UnreadableFileException(Reason.TOO_LARGE);
+    } catch (IOException
+        | XMLStreamException
+        | InvalidFormatException
+        | RuntimeException
+        | StackOverflowError e) {
+      throw new UnreadableFileException(Reason.DAMAGED);
+    }
+    return text.finish();
+  }
+
+  private static void read(byte[] file, DocumentFormat format, TextCollector text)
+      throws IOException, XMLStreamException, InvalidFormatException, UnreadableFileException {
+    switch (format) {
+      case PDF -> PdfText.read(file, text);
+      case DOCX -> DocxText.read(ZipContainer.of(file), text);
+      case DOC -> DocText.read(file, text);
+      case RTF -> RtfText.read(file, text);
+      case ODT, ODP ->
+          OpenDocumentText.read(ZipContainer.of(file), format == DocumentFormat.ODP, text);
+      case XLSX, XLS, ODS -> WorkbookText.read(file, text);
+      case PPTX -> SlidesText.readPptx(ZipContainer.of(file), text);
+      case PPT -> SlidesText.readPpt(file, text);
+      case EML -> EmailText.readEml(file, text);
+      case MSG -> EmailText.readMsg(file, text);
+      case TEXT -> PlainText.read(file, text);
+      case PICTURE -> text.note(Feature.PICTURES);
+    }
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Reads what a file shows to a person who opens it, and leaves out what it hides. {@link
- * org.candour.document.text.TextExtractor} is the entry point.
- */
-@NullMarked
-package org.candour.document.text;
-
-import org.jspecify.annotations.NullMarked;

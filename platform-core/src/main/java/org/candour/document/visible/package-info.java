@@ -1,5 +1,0 @@
-/** What a person sees of formatted text. Every format's reader decides that here. */
-@NullMarked
-package org.candour.document.visible;
-
-import org.jspecify.annotations.NullMarked;

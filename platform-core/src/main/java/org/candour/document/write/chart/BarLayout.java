@@ -1,0 +1,143 @@
+package org.candour.document.write.chart;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Lays out stacked bars and grids of bars. */
+final class BarLayout {
+
+  private static final int ROW_HEIGHT = 42;
+  private static final int BAR_HEIGHT = 28;
+  private static final double RIGHT_EDGE = 98;
+  private static final double WITHHELD_WIDTH = 4;
+
+  private BarLayout() {}
+
+  static void paint(StackedBars plot, Canvas canvas) {
+    List<StackedBars.Bar> bars = plot.bars();
+    double left =
+        canvas.labelWidth(bars.stream().flatMap(bar -> Stream.of(bar.label(), bar.detail())), 36);
+    int rowHeight = ROW_HEIGHT + (bars.stream().anyMatch(bar -> !bar.warning().isEmpty()) ? 8 : 0);
+    int top = rowHeight - ROW_HEIGHT + 8;
+    int bottom = top + rowHeight * bars.size() - 8;
+    double longest =
+        Math.max(
+            1,
+            bars.stream()
+                .mapToDouble(bar -> Math.max(length(bar), bar.target().orElse(0)))
+                .max()
+                .orElse(0));
+    double room =
+        RIGHT_EDGE - left - bars.stream().mapToDouble(BarLayout::withheldWidth).max().orElse(0);
+    if (plot.scale() == StackedBars.Scale.MEASURED) {
+      int interval = canvas.tickInterval(longest);
+      longest = Math.ceil(longest / interval) * interval;
+      for (int tick = 0; tick <= longest; tick += interval) {
+        double x = left + room * tick / longest;
+        canvas.add(new Mark.Stroke(x, top, x, bottom, false));
+        canvas.centredText(x, bottom + 16, String.valueOf(tick), Tone.GREY, false);
+      }
+      bottom += Canvas.LINE_HEIGHT;
+    }
+    for (int row = 0; row < bars.size(); row++) {
+      StackedBars.Bar bar = bars.get(row);
+      int y = top + row * rowHeight;
+      canvas.rowLabel(y + BAR_HEIGHT / 2, left, bar.label(), bar.detail(), false);
+      if (plot.scale() == StackedBars.Scale.SHARES && length(bar) == 0 && withheldWidth(bar) > 0) {
+        // a short segment on its own would read as a small share
+        canvas.text(left, y + 19, Chart.WITHHELD_MARK + " Not drawn", Tone.GREY, false);
+        continue;
+      }
+      double unit =
+          plot.scale() == StackedBars.Scale.SHARES
+              ? Math.min(
+                  (RIGHT_EDGE - left - withheldWidth(bar))
+                      / Math.max(Double.MIN_NORMAL, length(bar)),
+                  (RIGHT_EDGE - left) / Math.max(Double.MIN_NORMAL, bar.total()))
+              : room / longest;
+      paint(
+          bar,
+          plot.legend(),
+          left,
+          y,
+          length(bar) == 0 && bar.target().isEmpty() ? 0 : unit,
+          canvas);
+    }
+    if (!plot.axis().isEmpty()) {
+      bottom += Canvas.LINE_HEIGHT + 2;
+      canvas.caption((left + RIGHT_EDGE) / 2, bottom, plot.axis());
+    }
+    canvas.setHeight(bottom + 6);
+  }
+
+  private static void paint(
+      StackedBars.Bar bar,
+      List<LegendEntry> legend,
+      double left,
+      int y,
+      double unit,
+      Canvas canvas) {
+    double x = left;
+    for (StackedBars.Part part : bar.parts()) {
+      double width = part.value().isPresent() ? part.value().getAsDouble() * unit : WITHHELD_WIDTH;
+      if (width > 0) {
+        Tone tone = legend.get(part.series()).tone();
+        canvas.add(new Mark.Box(x, y, width, BAR_HEIGHT, tone, true));
+        if (!part.text().isEmpty() && canvas.widthOf(part.text()) <= width) {
+          canvas.centredText(x + width / 2, y + 19, part.text(), tone.contrast(), true);
+        }
+        x += width;
+      }
+    }
+    if (bar.target().isPresent()) {
+      double target = left + bar.target().getAsDouble() * unit;
+      canvas.add(new Mark.Stroke(target, y - 3, target, y + BAR_HEIGHT + 7, true));
+    }
+    if (!bar.warning().isEmpty()) {
+      canvas.text(
+          Math.max(left, x - canvas.widthOf(bar.warning())), y - 5, bar.warning(), Tone.RED, true);
+    }
+  }
+
+  private static double length(StackedBars.Bar bar) {
+    return bar.parts().stream().mapToDouble(part -> part.value().orElse(0)).sum();
+  }
+
+  private static double withheldWidth(StackedBars.Bar bar) {
+    return WITHHELD_WIDTH * bar.parts().stream().filter(part -> part.value().isEmpty()).count();
+  }
+
+  static void paint(BarGrid plot, Canvas canvas) {
+    double left = canvas.labelWidth(plot.lines().stream().map(BarGrid.Line::label), 42);
+    double columnWidth = (100 - left) / plot.columns().size();
+    long largest =
+        plot.lines().stream()
+            .flatMap(line -> line.values().stream())
+            .mapToLong(value -> value.orElse(0))
+            .reduce(1, Math::max);
+    double unit = (columnWidth - canvas.widthOf(String.valueOf(largest)) - 3) / largest;
+    for (int column = 0; column < plot.columns().size(); column++) {
+      canvas.text(left + column * columnWidth, 16, plot.columns().get(column), Tone.INK, true);
+    }
+    int y = 26;
+    for (BarGrid.Line line : plot.lines()) {
+      canvas.add(new Mark.Stroke(0, y, 100, y, false));
+      canvas.rowLabel(y + ROW_HEIGHT / 2, left, line.label(), "", line.highlighted());
+      for (int column = 0; column < line.values().size(); column++) {
+        OptionalLong value = line.values().get(column);
+        double x = left + column * columnWidth;
+        if (value.orElse(0) > 0) {
+          double width = value.getAsLong() * unit;
+          canvas.add(
+              new Mark.Box(x, y + 10, width, 22, line.highlighted() ? Tone.NAVY : Tone.SKY, false));
+          x += width + 1;
+        }
+        String text = value.isPresent() ? String.valueOf(value.getAsLong()) : Chart.WITHHELD_MARK;
+        canvas.text(x, y + 26, text, Tone.INK, line.highlighted());
+      }
+      y += ROW_HEIGHT;
+    }
+    canvas.setHeight(y);
+  }
+}

@@ -1,0 +1,198 @@
+package org.candour.document.write.pdf;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.document.read.text.DocumentFormat;
+import org.candour.document.read.text.DocumentText;
+import org.candour.document.read.text.DocumentText.Enclosure;
+import org.candour.document.read.text.DocumentText.Feature;
+import org.candour.document.read.text.Remarks;
+import org.candour.document.read.text.TextExtractor;
+import org.candour.document.read.visible.VisibleText;
+import org.candour.document.worker.FileContent;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.WorkerPool;
+import org.candour.document.write.convert.Conversions;
+import org.candour.document.write.convert.OfficeConverter;
+import org.candour.document.write.pdf.Booklet.UnprintableReason;
+
+/** Prepares the attached files of one booklet for printing, within the limits for all of them. */
+final class Attachments implements AutoCloseable {
+  private static final long MAX_TOTAL_BYTES = 200L << 20;
+  private static final int MAX_TOTAL_PAGES = 5_000;
+  private static final int MAX_PAGES = 500;
+
+  /** The limits for text, which are about as much as {@link #MAX_PAGES} can hold. */
+  private static final TextExtractor.Limits TEXT_LIMITS =
+      new TextExtractor.Limits(2_000_000, Duration.ofSeconds(30));
+
+  /** Only the threads that build packs start these workers, which inherit their low priority. */
+  private static final WorkerPool WORKERS = new WorkerPool();
+
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
+
+  private static final int CHARACTERS_PER_PAGE = 4_500;
+  private static final int BLOCKS_PER_PAGE = 30;
+
+  private static final Passage SHAPE_IN_FRONT =
+      new Passage.Words(
+          "None of this file’s text is printed, because a shape or picture in front of it may hide"
+              + " part of it. To include the file, save it as a PDF and attach that.");
+
+  /** What a reader leaves out of the text, but a converted page shows as the file does. */
+  private static final Set<String> SHOWN_WHEN_CONVERTED =
+      Set.of(
+          Remarks.EQUATION,
+          Remarks.FOOTNOTE,
+          Remarks.NUMBER,
+          Remarks.TEXT_BOX,
+          Remarks.UNKNOWN_FORMAT,
+          VisibleText.STRUCK,
+          VisibleText.SYMBOL);
+
+  private final Conversions conversions;
+  private final OtherScripts scripts;
+  private long bytesTaken;
+  private int pagesTaken;
+
+  /**
+   * A file that is ready to print, as either pages or passages.
+   *
+   * @param enclosures the attachments of an email
+   */
+  record Prepared(
+      List<ImportedPage> pages,
+      List<Passage> passages,
+      Set<Remark> remarks,
+      List<String> notes,
+      List<Enclosure> enclosures) {}
+
+  Attachments(Optional<OfficeConverter> converter, OtherScripts scripts) {
+    this.conversions = new Conversions(converter, WORKERS);
+    this.scripts = scripts;
+  }
+
+  /** Counts a file against the limits on size, before it is read. */
+  void admit(long length) throws UnprintableFileException {
+    if (length > TextExtractor.MAX_FILE_BYTES || bytesTaken + length > MAX_TOTAL_BYTES) {
+      throw new UnprintableFileException(UnprintableReason.LARGE);
+    }
+    bytesTaken += length;
+  }
+
+  void countPages(int printed) {
+    pagesTaken += printed;
+  }
+
+  private int maxPages() {
+    return Math.min(MAX_PAGES, MAX_TOTAL_PAGES - pagesTaken);
+  }
+
+  /**
+   * Prepares a file.
+   *
+   * @param convert whether to use the converter, if there is one
+   */
+  Prepared prepare(FileContent file, String type, boolean convert)
+      throws IOException, UnprintableFileException {
+    try {
+      DocumentFormat format =
+          WORKERS.run(this, file, TIME_LIMIT, content -> DocumentFormat.of(content, type));
+      return switch (format) {
+        case PDF, PICTURE -> pages(file, format, EnumSet.noneOf(Remark.class), List.of());
+        default -> document(file, type, convert ? Optional.of(format) : Optional.empty());
+      };
+    } catch (UnreadableFileException e) {
+      throw UnprintableFileException.of(e);
+    }
+  }
+
+  private Prepared pages(
+      FileContent file, DocumentFormat format, Set<Remark> remarks, List<String> notes)
+      throws IOException, UnreadableFileException, UnprintableFileException {
+    int maximum = maxPages();
+    ImportedPages imported =
+        WORKERS.run(
+            this, file, TIME_LIMIT, content -> ImportedPages.read(content, format, maximum));
+    remarks.addAll(imported.remarks());
+    return new Prepared(imported.open(), List.of(), remarks, notes, List.of());
+  }
+
+  /** The text is read first even for conversion, so that an oversized file is refused quickly. */
+  private Prepared document(FileContent file, String type, Optional<DocumentFormat> convertFrom)
+      throws IOException, UnreadableFileException, UnprintableFileException {
+    DocumentText text =
+        WORKERS.run(
+            this, file, TIME_LIMIT, content -> TextExtractor.extract(content, type, TEXT_LIMITS));
+    List<Passage> passages = SimplifiedLayout.of(text);
+    if (text.has(Feature.TRUNCATED) || isTooLong(passages)) {
+      throw new UnprintableFileException(UnprintableReason.LONG);
+    }
+    Set<Remark> remarks = EnumSet.noneOf(Remark.class);
+    addIf(text.has(Feature.TRACKED_CHANGES), Remark.TRACKED_CHANGES, remarks);
+    addIf(text.has(Feature.COMMENTS), Remark.COMMENTS, remarks);
+    addIf(
+        !passages.stream().flatMap(PlainPassages::texts).allMatch(scripts::canPrint),
+        Remark.LETTERS,
+        remarks);
+    Set<String> notes = new LinkedHashSet<>();
+    text.blocks().forEach(block -> notes.addAll(block.remarks()));
+    addIf(notes.remove(Remarks.EMBEDDED), Remark.EMBEDDED_FILES, remarks);
+    boolean pictures = notes.remove(Remarks.PICTURE) || text.has(Feature.PICTURES);
+    boolean covered = notes.remove(Remarks.COVERED) || text.has(Feature.COVERED_TEXT);
+    Optional<byte[]> converted = convertFrom.flatMap(from -> conversions.toPdf(file, from, text));
+    if (converted.isPresent()) {
+      try {
+        return pages(
+            FileContent.of(converted.get()),
+            DocumentFormat.PDF,
+            remarks,
+            notes.stream().filter(note -> !SHOWN_WHEN_CONVERTED.contains(note)).toList());
+      } catch (UnreadableFileException e) {
+        remarks.add(Remark.SIMPLIFIED); // the converter wrote a damaged PDF
+      }
+    }
+    if (text.has(Feature.SHAPE_IN_FRONT)) {
+      return new Prepared(
+          List.of(),
+          List.of(SHAPE_IN_FRONT),
+          EnumSet.of(Remark.COVERED_TEXT),
+          List.of(),
+          List.of());
+    }
+    addIf(covered, Remark.COVERED_TEXT, remarks);
+    addIf(!type.startsWith("text/plain"), Remark.SIMPLIFIED, remarks);
+    addIf(pictures, Remark.PICTURES, remarks);
+    return new Prepared(
+        List.of(),
+        passages.isEmpty()
+            ? List.of(new Passage.Words("The file has no text that can be printed."))
+            : passages,
+        remarks,
+        List.copyOf(notes),
+        text.enclosures());
+  }
+
+  private boolean isTooLong(List<Passage> passages) {
+    PrintSize size = PrintSize.of(passages);
+    return size.excess().isPresent()
+        || size.characters() > (long) maxPages() * CHARACTERS_PER_PAGE
+        || size.rows() + passages.size() > (long) maxPages() * BLOCKS_PER_PAGE;
+  }
+
+  private static void addIf(boolean applies, Remark remark, Set<Remark> remarks) {
+    if (applies) {
+      remarks.add(remark);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    conversions.close();
+  }
+}

@@ -1,0 +1,264 @@
+package org.candour.document.write.pdf;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.document.write.drawing.Drawing;
+
+/**
+ * A block of content in a paper that the service generates. The web page and the printed document
+ * are built from the same passages, so they always agree.
+ */
+public sealed interface Passage {
+  /** Returns how many locations in it have their own page number. */
+  default int anchorCount() {
+    return 1;
+  }
+
+  /** A paragraph. */
+  record Words(String text) implements Passage {}
+
+  record Heading(String text) implements Passage {}
+
+  /** A heading within a section, one level below the heading or chapter before it. */
+  record Subheading(String text) implements Passage {}
+
+  /**
+   * The title of a main part of a report, above its headings. Numbered ones are in the contents.
+   */
+  record Chapter(String text, boolean numbered) implements Passage {}
+
+  /** The list of a report's numbered chapters, with their pages. */
+  record Contents() implements Passage {}
+
+  /** An opening paragraph, in larger type. */
+  record Lead(String text) implements Passage {}
+
+  /** Small print, such as how a figure is counted. */
+  record Note(String text) implements Passage {}
+
+  /** A paragraph whose first words are bold. Any space or comma between them is in {@code rest}. */
+  record RunIn(String bold, String rest) implements Passage {}
+
+  /** The finding that opens a paper, in bold, and a line that qualifies it, which may be empty. */
+  record Verdict(String text, String detail) implements Passage {}
+
+  /** Small print below a rule, at the end of a paper. */
+  record ClosingNote(RunIn text) implements Passage {}
+
+  /** A list that is numbered from 1. */
+  record Numbered(List<RunIn> items) implements Passage {
+    public Numbered {
+      items = List.copyOf(items);
+    }
+
+    public Items plain() {
+      return new Items(
+          IntStream.range(0, items.size())
+              .mapToObj(
+                  i ->
+                      new Items.Item(
+                          (i + 1) + ".", items.get(i).bold() + items.get(i).rest(), List.of()))
+              .toList());
+    }
+  }
+
+  /** Work under shaded headings, in four columns: what it is, its owner, a date and its status. */
+  record StatusTable(String name, List<String> heads, List<Group> groups) implements Passage {
+    static final List<Integer> PERCENT_WIDTHS = List.of(30, 18, 14, 38);
+
+    public StatusTable {
+      heads = List.copyOf(heads);
+      groups = List.copyOf(groups);
+    }
+
+    public record Group(String heading, List<Row> rows) {}
+
+    /** One piece of work, whose status is red if it is {@code urgent}. */
+    public record Row(
+        String title,
+        String source,
+        String owner,
+        String date,
+        String status,
+        String reason,
+        boolean urgent) {
+      public List<String> cells() {
+        return List.of(
+            (title + "\n" + source).strip(), owner, date, (status + "\n" + reason).strip());
+      }
+    }
+  }
+
+  /** A row of headline figures. */
+  record KeyFigures(List<Figure> figures) implements Passage {
+    public KeyFigures {
+      figures = List.copyOf(figures);
+    }
+
+    /** Returns the figures in rows of up to three. Four make two rows of two. */
+    public List<List<Figure>> rows() {
+      int each = figures.size() == 4 ? 2 : 3;
+      return IntStream.iterate(0, from -> from < figures.size(), from -> from + each)
+          .mapToObj(from -> figures.subList(from, Math.min(from + each, figures.size())))
+          .toList();
+    }
+
+    /** Such as "9 of 11" and "decisions were on time". */
+    public record Figure(String value, String caption) {}
+  }
+
+  /** A shaded box of paragraphs and lists. Its title, and the detail beside that, may be empty. */
+  record Panel(String title, String detail, List<Passage> passages) implements Passage {
+    public Panel {
+      passages = List.copyOf(passages);
+    }
+  }
+
+  /** A bar chart whose labels and numbers are text, so that it needs no table beside it. */
+  record Bars(String name, List<Bar> bars) implements Passage {
+    public Bars {
+      bars = List.copyOf(bars);
+    }
+
+    /** Returns a bar's share of the plot's width, which leaves room for the text after it. */
+    public int percent(Bar bar) {
+      if (bar.length() <= 0) {
+        return 0;
+      }
+      long longest = bars.stream().mapToLong(Bar::length).max().orElseThrow();
+      int text =
+          bars.stream()
+              .filter(each -> each.length() > 0)
+              .mapToInt(each -> each.text().length())
+              .max()
+              .orElseThrow();
+      return (int) Math.max(1, Math.max(40, 94 - text * 5 / 2) * bar.length() / longest);
+    }
+
+    /** One bar, followed by {@code text}. A withheld number has no length. */
+    public record Bar(String label, long length, String text, boolean emphasised) {}
+  }
+
+  /** A bulleted list. */
+  record Points(List<String> texts) implements Passage {
+    public Points {
+      texts = List.copyOf(texts);
+    }
+  }
+
+  /** An author's list, whose items may be numbered and may have lists of their own. */
+  record Items(List<Item> items) implements Passage {
+    public Items {
+      items = List.copyOf(items);
+    }
+
+    /**
+     * One item.
+     *
+     * @param number as the author typed it, such as "3." or "b)"; empty for a bullet
+     */
+    public record Item(String number, String text, List<Item> children) {
+      public Item {
+        children = List.copyOf(children);
+      }
+
+      public boolean isNumbered() {
+        return !number.isEmpty();
+      }
+
+      public String numberAndText() {
+        return isNumbered() ? number + " " + text : text;
+      }
+    }
+
+    /** Returns the items at every depth, in reading order. */
+    public List<Item> flattened() {
+      return items.stream()
+          .flatMap(
+              item ->
+                  Stream.concat(Stream.of(item), new Items(item.children()).flattened().stream()))
+          .toList();
+    }
+  }
+
+  /** A question and its answer. */
+  record Answer(String question, String text) implements Passage {}
+
+  /** A drawing, whose description is its alternative text. It is shrunk to fit an A4 page. */
+  record Picture(Drawing drawing) implements Passage {
+    private static final double MAX_WIDTH = 170;
+    private static final double MAX_HEIGHT = 200;
+    private static final double MILLIMETRES_PER_PIXEL = 0.22;
+
+    double widthInMillimetres() {
+      return drawing.width() * scale();
+    }
+
+    double heightInMillimetres() {
+      return drawing.height() * scale();
+    }
+
+    private double scale() {
+      return Math.min(
+          MILLIMETRES_PER_PIXEL,
+          Math.min(MAX_WIDTH / drawing.width(), MAX_HEIGHT / drawing.height()));
+    }
+  }
+
+  /**
+   * A table, whose last row is a total if it is {@code totalled}. Each row has its own page number.
+   */
+  record Table(String name, List<String> heads, List<List<String>> rows, boolean totalled)
+      implements Passage {
+    private static final Pattern NUMBER =
+        Pattern.compile(
+            "[-−+]?£?\\d[\\d,.]*%?( of [\\d,]+)?( \\(.{1,20}\\))?( (working )?(day|week|month)s?)?");
+
+    /** What may stand in for a number, such as "Withheld" or "Fewer than 5". */
+    private static final Pattern NO_NUMBER = Pattern.compile("(\\D{1,20}\\d?)?");
+
+    public Table(String name, List<String> heads, List<List<String>> rows) {
+      this(name, heads, rows, false);
+    }
+
+    public Table {
+      heads = List.copyOf(heads);
+      rows = rows.stream().map(List::copyOf).toList();
+    }
+
+    /** Returns the text of a cell, which is empty beyond the end of a short row. */
+    public String cell(int row, int column) {
+      return column < rows.get(row).size() ? rows.get(row).get(column) : "";
+    }
+
+    /** Whether it has a header row. Blank heads only give the number of columns. */
+    public boolean hasHeads() {
+      return heads.stream().anyMatch(head -> !head.isBlank());
+    }
+
+    public boolean isTotal(int row) {
+      return totalled && row == rows.size() - 1;
+    }
+
+    /** Returns whether each column holds numbers or money. The first holds the rows' headings. */
+    public List<Boolean> numericColumns() {
+      return IntStream.range(0, heads.size())
+          .mapToObj(column -> column > 0 && isNumeric(column))
+          .toList();
+    }
+
+    private boolean isNumeric(int column) {
+      List<String> cells =
+          IntStream.range(0, rows.size()).mapToObj(row -> cell(row, column)).toList();
+      return cells.stream().anyMatch(NUMBER.asMatchPredicate())
+          && cells.stream().allMatch(NUMBER.asMatchPredicate().or(NO_NUMBER.asMatchPredicate()));
+    }
+
+    @Override
+    public int anchorCount() {
+      return rows.size();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package org.candour.document.write.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.apache.commons.io.FilenameUtils;
+
+/** The installed LibreOffice, without which the tests that use it fail. */
+public final class LibreOffice {
+  static final Duration TIME_LIMIT = Duration.ofMinutes(3);
+
+  private LibreOffice() {}
+
+  public static Path program() {
+    return OfficeConverter.installed(TIME_LIMIT)
+        .orElseThrow(() -> new AssertionError("LibreOffice is missing. deploy/test installs it."))
+        .program();
+  }
+
+  /** Saves a file in a format that no library here writes. */
+  public static byte[] save(byte[] file, String extension, String filter, String target)
+      throws IOException, TimeoutException {
+    try (Workspace workspace = Workspace.create(program())) {
+      return workspace.convert(file, extension, filter, target, TIME_LIMIT);
+    }
+  }
+
+  /** Saves files of one folder beside themselves in another format, starting LibreOffice once. */
+  public static List<Path> saveAll(List<Path> files, String target)
+      throws IOException, TimeoutException {
+    Path folder = files.get(0).toAbsolutePath().getParent();
+    Path settings =
+        Files.createDirectories(folder.resolve("profile/user"))
+            .resolve("registrymodifications.xcu");
+    if (Files.notExists(settings)) {
+      try (var ours = Workspace.class.getResourceAsStream(Workspace.SETTINGS)) {
+        Files.copy(ours, settings);
+      }
+    }
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program().toString(),
+                "-env:UserInstallation=" + folder.resolve("profile").toUri(),
+                "--headless",
+                "--norestore",
+                "--convert-to",
+                target,
+                "--outdir",
+                folder.toString()));
+    List<Path> saved = new ArrayList<>();
+    for (Path file : files) {
+      Path copy = folder.resolve(FilenameUtils.getBaseName(file.toString()) + "." + target);
+      Files.deleteIfExists(copy);
+      saved.add(copy);
+      command.add(file.toString());
+    }
+    Workspace.run(new ProcessBuilder(command), TIME_LIMIT.multipliedBy(3));
+    assertThat(saved).allMatch(Files::exists, "saved by LibreOffice");
+    return saved;
+  }
+}

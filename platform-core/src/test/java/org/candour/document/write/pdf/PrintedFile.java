@@ -1,0 +1,142 @@
+package org.candour.document.write.pdf;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.cos.COSObjectKey;
+import org.apache.pdfbox.cos.COSStream;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.rendering.PDFRenderer;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.document.worker.FileContent;
+import org.candour.document.write.convert.OfficeConverter;
+import org.candour.document.write.pdf.Booklet.Body;
+import org.candour.document.write.pdf.Booklet.Part;
+import org.candour.document.write.pdf.Booklet.Place;
+
+/** A printed booklet, with ways to look into it. */
+final class PrintedFile {
+  private static final PdfPrinter PRINTER = new PdfPrinter();
+
+  final byte[] pdf;
+  final List<Place> places;
+
+  private PrintedFile(byte[] pdf, List<Place> places) {
+    this.pdf = pdf;
+    this.places = places;
+  }
+
+  static Part attached(String name, String type, byte[] file) {
+    return new Part("", name, "", new Body.Attached(type, FileContent.of(file)), 0);
+  }
+
+  static Part attached(byte[] file) {
+    return attached("File", "application/octet-stream", file);
+  }
+
+  static PrintedFile of(Part... parts) throws IOException {
+    return of(Optional.empty(), parts);
+  }
+
+  static PrintedFile of(Optional<OfficeConverter> converter, Part... parts) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Booklet booklet = new Booklet("Pack", List.of(), "OFFICIAL", "Page", 0, List.of(parts));
+    List<Place> places = PRINTER.print(booklet, converter, out, progress -> {}).places();
+    return new PrintedFile(out.toByteArray(), places);
+  }
+
+  Place place() {
+    return places.get(0);
+  }
+
+  /** Returns all extractable text, visible or not, with single spaces. */
+  String text() throws IOException {
+    return text(1, Integer.MAX_VALUE);
+  }
+
+  String text(Place place) throws IOException {
+    return text(place.first(), place.first() + place.pages() - 1);
+  }
+
+  private String text(int first, int last) throws IOException {
+    try (PDDocument document = Loader.loadPDF(pdf)) {
+      PDFTextStripper text = new PDFTextStripper();
+      text.setStartPage(first);
+      text.setEndPage(last);
+      return text.getText(document).replaceAll("\\s+", " ");
+    }
+  }
+
+  /** Returns the content of every stream, including those that no page draws. */
+  String streams() throws IOException {
+    StringBuilder all = new StringBuilder(new String(pdf, StandardCharsets.ISO_8859_1));
+    try (PDDocument document = Loader.loadPDF(pdf)) {
+      for (COSObjectKey key : List.copyOf(document.getDocument().getXrefTable().keySet())) {
+        if (document.getDocument().getObjectFromPool(key).getObject() instanceof COSStream stream
+            && !stream.containsKey("Width")) {
+          try (InputStream in = stream.createInputStream()) {
+            all.append(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
+          }
+        }
+      }
+    }
+    return all.toString();
+  }
+
+  BufferedImage image(int page) throws IOException {
+    return render(pdf, page, 1);
+  }
+
+  /** Returns the area of a page on which an attached page with these proportions is drawn. */
+  BufferedImage attachedArea(int page, double width, double height) throws IOException {
+    BufferedImage whole = image(page);
+    double scale = Math.min((whole.getWidth() - 80) / width, (whole.getHeight() - 140) / height);
+    int drawnWidth = (int) (width * scale);
+    return whole.getSubimage(
+        (whole.getWidth() - drawnWidth) / 2, 92, drawnWidth, (int) (height * scale));
+  }
+
+  static BufferedImage render(byte[] pdf, int page, float scale) throws IOException {
+    try (PDDocument document = Loader.loadPDF(pdf)) {
+      return new PDFRenderer(document).renderImage(page - 1, scale);
+    }
+  }
+
+  /** Returns the largest difference, from 0 to 255, between the mean colours of a grid's cells. */
+  static double difference(BufferedImage first, BufferedImage second) {
+    int cells = 12;
+    double largest = 0;
+    for (int cell = 0; cell < cells * cells; cell++) {
+      for (int shift = 0; shift < 24; shift += 8) {
+        largest =
+            Math.max(
+                largest,
+                Math.abs(mean(first, cell, cells, shift) - mean(second, cell, cells, shift)));
+      }
+    }
+    return largest;
+  }
+
+  private static double mean(BufferedImage image, int cell, int cells, int shift) {
+    int column = cell % cells;
+    int row = cell / cells;
+    double sum = 0;
+    int count = 0;
+    for (int x = image.getWidth() * column / cells;
+        x < image.getWidth() * (column + 1) / cells;
+        x++) {
+      for (int y = image.getHeight() * row / cells;
+          y < image.getHeight() * (row + 1) / cells;
+          y++) {
+        sum += (image.getRGB(x, y) >> shift) & 0xff;
+        count++;
+      }
+    }
+    return sum / count;
+  }
+}
