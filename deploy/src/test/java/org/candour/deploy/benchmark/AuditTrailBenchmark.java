@@ -96,11 +96,7 @@ class AuditTrailBenchmark {
   private static String longest(CloseableStore store) {
     return store.inTransaction(
         tx ->
-            tx
-                .cases()
-                .list(MODEL, StoreBenchmarkFixture.team(), CaseFilter.all(), 1)
-                .rows()
-                .stream()
+            tx.cases().list(MODEL, BenchmarkFixture.team(), CaseFilter.all(), 1).rows().stream()
                 .map(row -> row.id())
                 .max(java.util.Comparator.comparing(id -> tx.journals().of(MODEL, id).size()))
                 .orElseThrow());

@@ -76,8 +76,8 @@ final class BusyPartnership implements AutoCloseable {
   private SimulatedAgencyUser caseWithFiles(PageClient manager)
       throws IOException, InterruptedException {
     SimulatedAgencyUser agency = SimulatedAgencyUser.asked(door);
-    PackBenchmark.answers(agency);
-    PackBenchmark.attaches(manager, agency.aCase() + "/files");
+    PackPapers.answers(agency);
+    PackPapers.attaches(manager, agency.aCase() + "/files");
     return agency;
   }
 
@@ -92,7 +92,7 @@ final class BusyPartnership implements AutoCloseable {
       packWait.accumulate((System.nanoTime() - begin) / 1e9);
       Thread.sleep(500);
     }
-    String page = PackBenchmark.awaitPack(manager, pack);
+    String page = PackPapers.awaitPack(manager, pack);
     packSeconds.add((System.nanoTime() - begin) / 1e9);
     try (InputStream file = manager.file(PageClient.link(page, "[^\"]+/pdf"));
         PDDocument pdf = Loader.loadPDF(file.readAllBytes())) {

@@ -33,7 +33,7 @@ import org.candour.domain.time.EventTime;
  * under a bundled framework.
  */
 final class CandourSide implements BenchmarkedEngine {
-  private static final TenantUser WHO = StoreBenchmarkFixture.user(StoreBenchmarkFixture.MODEL);
+  private static final TenantUser WHO = BenchmarkFixture.user(BenchmarkFixture.MODEL);
   private static final String REVIEW = "review-1";
 
   /** The step belongs to others, so the business unit reports it as done. */
@@ -78,8 +78,8 @@ final class CandourSide implements BenchmarkedEngine {
 
   @Override
   public String open() {
-    return StoreBenchmarkFixture.done(
-            casework.cases().refer(WHO, StoreBenchmarkFixture.REFERRAL, CommandOptions.now()))
+    return BenchmarkFixture.done(
+            casework.cases().refer(WHO, BenchmarkFixture.REFERRAL, CommandOptions.now()))
         .reference();
   }
 
@@ -89,7 +89,7 @@ final class CandourSide implements BenchmarkedEngine {
         .<Runnable>map(
             command ->
                 () ->
-                    StoreBenchmarkFixture.done(
+                    BenchmarkFixture.done(
                         casework.cases().execute(WHO, id, command, options(command))))
         .toList();
   }
@@ -123,7 +123,7 @@ final class CandourSide implements BenchmarkedEngine {
         PAGE,
         store
             .inTransaction(
-                tx -> tx.dueDates().list(WHO.partnership(), StoreBenchmarkFixture.team(), late, 1))
+                tx -> tx.dueDates().list(WHO.partnership(), BenchmarkFixture.team(), late, 1))
             .size());
   }
 

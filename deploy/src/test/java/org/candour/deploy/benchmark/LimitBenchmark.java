@@ -8,14 +8,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +29,6 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
-import org.candour.persistence.CloseableStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -59,30 +55,24 @@ class LimitBenchmark {
   private static final Map<String, String> CONTACTS =
       Map.of("tvp", "tom-ferris", "mkuh", "priya-nair", "cnwl", "colin-west");
   private static final int ROWS = 5_000;
-  private static final int CASES = 10_000;
-  private static final int AGENDA_ITEMS = 30;
   private static final int AT_ONCE = 20;
 
   private SmallHeapService running;
   private TestApiClient unit;
   private PageClient pages;
   private LoadProbe probe;
-  private List<CaseRowsSnapshot> demoCases;
 
   /** The path of a case with three chronologies of the maximum length. */
   private String largeCase;
 
   @BeforeAll
   void start() throws Exception {
-    running = SmallHeapService.start(PageBenchmark.NO_SIGNING);
+    running = SmallHeapService.start(Map.of());
     unit = client(SmallHeapService.MANAGER);
     pages = running.manager();
     TestApiClient bystander = client(new DemoSignInClient.Person("dudley", "angela-dunn"));
     bystander.get("/partnerships/dudley/work").expectStatus(200);
     probe = new LoadProbe(running, bystander, "/partnerships/dudley/work");
-    try (Connection database = running.connect()) {
-      demoCases = PageBenchmark.demoCases(database);
-    }
     largeCase = caseWithChronologies();
   }
 
@@ -146,78 +136,6 @@ class LimitBenchmark {
               unit.post(API + meeting + "/packs", "").expectStatus(422);
           assertThat(refusal.reasons()).contains("the limit is 30,000");
           return "422";
-        });
-  }
-
-  @Test
-  @Order(4)
-  void long_minutes() throws Exception {
-    List<String> cases = new ArrayList<>();
-    for (int i = 0; i < AGENDA_ITEMS; i++) {
-      cases.add(newCase());
-    }
-    String meeting = meetingAbout(cases);
-    String notes = "The panel discussed what the school knew. ".repeat(470);
-    for (JsonNode part :
-        unit.get(API + meeting + "/minutes").expectStatus(200).body().path("parts")) {
-      unit.post(
-              API + meeting + "/minutes/entries",
-              "{'do': 'write-minutes', 'part': '%s', 'text': '%s', 'seen': '%s'}"
-                  .formatted(part.path("part").asText(), notes, part.path("mark").asText()))
-          .expectStatus(200);
-    }
-    String version =
-        meeting.replace("/bodies/lcrp/meetings/", "/meetings/lcrp/") + "/minutes/versions/1";
-    measureDownload("minutes of 30 cases as PDF", version + "/pdf");
-    measureDownload("the same as Word", version + "/word");
-  }
-
-  @Test
-  @Order(5)
-  void ten_thousand_open_cases() throws Exception {
-    try (Connection database = running.connect()) {
-      CaseRowsSnapshot.seed(database, demoCases, SmallHeapService.PARTNERSHIP, CASES);
-    }
-    try (CloseableStore store = running.openStore()) {
-      CaseMigrationBenchmark.publish(store, SmallHeapService.PARTNERSHIP);
-    }
-    measureDownload("spreadsheet of 10,000 cases", "/spreadsheets/cases");
-    measureDownload("spreadsheet of their deadlines", "/spreadsheets/deadlines?whose=all");
-    probe.measure(
-        "spreadsheet of their figures",
-        () ->
-            size(
-                unit.get(API + "/spreadsheets/figures").expectStatus(200).whole().body().length()));
-    LocalDate monday = today().plusWeeks(2).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
-    probe.measure(
-        "preview of a non-working day",
-        () -> {
-          String day =
-              "{'from': '%s', 'until': '%s', 'name': 'Training'}".formatted(monday, monday);
-          return size(
-              unit.post(API + "/closure-days/preview", day)
-                  .expectStatus(200)
-                  .whole()
-                  .body()
-                  .length());
-        });
-    String version = API + "/frameworks/" + CaseMigrationBenchmark.NEXT;
-    probe.measure(
-        "dry run",
-        () -> {
-          unit.post(version + "/cases", "").expectStatus(202);
-          JsonNode run =
-              poll(version + "/cases", body -> !body.path("state").asText().equals("running"));
-          assertThat(run.path("done").asInt()).isGreaterThanOrEqualTo(CASES);
-          return run.path("done") + " cases";
-        });
-    probe.measure(
-        "case migration",
-        () -> {
-          unit.post(version + "/moves", "{}").expectStatus(202);
-          JsonNode moves = poll(version + "/moves", body -> body.path("waiting").asInt() == 0);
-          assertThat(moves.path("moved").asInt()).isPositive();
-          return moves.path("moved") + " moved";
         });
   }
 

@@ -53,20 +53,20 @@ class OverviewBenchmark {
 
   @Test
   void twenty_five_years() throws Exception {
-    try (StoreBenchmarkFixture ground = StoreBenchmarkFixture.create()) {
-      try (Connection connection = StoreBenchmarkFixture.connect()) {
+    try (BenchmarkFixture fixture = BenchmarkFixture.create()) {
+      try (Connection connection = BenchmarkFixture.connect()) {
         CaseRowsSnapshot.seed(
-            connection, ground.cases(), StoreBenchmarkFixture.SMALL, LIVE_YEARS * REVIEWS_A_YEAR);
+            connection, fixture.cases(), BenchmarkFixture.SMALL, LIVE_YEARS * REVIEWS_A_YEAR);
       }
-      TenantUser unit = StoreBenchmarkFixture.user(StoreBenchmarkFixture.SMALL);
-      ground
+      TenantUser unit = BenchmarkFixture.user(BenchmarkFixture.SMALL);
+      fixture
           .store()
           .inTransactionWithRetry(
               tx -> {
                 tx.repository(HistoryRepository.class).save(unit.partnership(), history());
                 return true;
               });
-      Casework casework = ground.casework();
+      Casework casework = fixture.casework();
       long begin = System.nanoTime();
       overview(casework, unit);
       System.out.printf(

@@ -6,9 +6,6 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,7 +14,6 @@ import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.StandaloneStoreFactory;
-import org.candour.persistence.jpa.JdbcUrl;
 
 /** The service in a fresh data directory, with a 512 MB heap and otherwise default JVM options. */
 record SmallHeapService(RunningService service, DemoSignInClient door, Path gcLog)
@@ -61,22 +57,6 @@ record SmallHeapService(RunningService service, DemoSignInClient door, Path gcLo
   /** Returns the service's CPU time so far, in seconds. */
   double processorTime() {
     return service.process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
-  }
-
-  /** Returns the CPU time of the programs that the service has run and waited for, in seconds. */
-  double childProcessorTime() throws IOException {
-    String status =
-        Files.readString(Path.of("/proc", Long.toString(service.process().pid()), "stat"));
-    String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
-    return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) / 100.0; // cutime and cstime
-  }
-
-  /** A connection to the service's database, for seeding it. */
-  Connection connect() throws SQLException {
-    Connection connection =
-        DriverManager.getConnection(JdbcUrl.complete(grantAccess()), ACCOUNT, PASSWORD);
-    connection.setAutoCommit(false);
-    return connection;
   }
 
   CloseableStore openStore() {

@@ -1,5 +1,2 @@
-/**
- * What {@code deploy/measure} runs: figures of the store beside plain JDBC, of the interface with
- * many people at once, and of a start. No part of the build.
- */
+/** The benchmarks that {@code deploy/measure} runs, and the test of the pages' budgets. */
 package org.candour.deploy.benchmark;

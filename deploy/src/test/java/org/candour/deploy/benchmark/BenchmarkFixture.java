@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AccessScope;
@@ -35,18 +33,13 @@ import org.candour.persistence.StandaloneStoreFactory;
 
 /**
  * Benchmark fixture: the service without its application server, on the embedded database. It has
- * the demo partnerships and two copies of one of them, with a thousand and twenty thousand open
- * cases. The copied cases are the rows of the open demo cases under new ids.
+ * the demo partnerships, and a copy of one of them that has no cases yet.
+ *
+ * @param cases the rows of the open demo cases, from which to seed the copy
  */
-record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseRowsSnapshot> cases)
+record BenchmarkFixture(CloseableStore store, Casework casework, List<CaseRowsSnapshot> cases)
     implements AutoCloseable {
   static final String SMALL = "small";
-  static final String LARGE = "large";
-  static final String SHORT_LIST = "short-list";
-  static final String LONG_LIST = "long-list";
-  static final int FEW = 1_000;
-  static final int MANY = 20_000;
-  static final int MOST = 150_000;
   static final String MODEL = "mk-together";
   private static final PersonId PERSON = new PersonId("grace-adeyemi");
 
@@ -58,7 +51,7 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
     return new AccessScope(PERSON, true, Set.of(), LocalDate.now(ZoneOffset.UTC));
   }
 
-  static StoreBenchmarkFixture create() throws SQLException {
+  static BenchmarkFixture create() throws SQLException {
     InstantSource clock = InstantSource.system();
     YamlPolicyTexts texts = new YamlPolicyTexts();
     CloseableStore store =
@@ -72,9 +65,9 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
             new NoOpFilesAndPacks(),
             clock)
         .open();
-    StoreBenchmarkFixture ground = new StoreBenchmarkFixture(store, casework, new ArrayList<>());
-    ground.copyPartnerships();
-    return ground;
+    BenchmarkFixture fixture = new BenchmarkFixture(store, casework, new ArrayList<>());
+    fixture.copyPartnerships();
+    return fixture;
   }
 
   static Connection connect() throws SQLException {
@@ -91,7 +84,6 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
   private void copyPartnerships() throws SQLException {
     try (Connection connection = connect()) {
       copyPartnership(connection, SMALL);
-      copyPartnership(connection, LARGE);
       for (String id : openCases(connection)) {
         cases.add(CaseRowsSnapshot.of(connection, MODEL, id));
       }
@@ -136,54 +128,8 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
     return ids;
   }
 
-  void seed() throws SQLException {
-    try (Connection connection = connect()) {
-      CaseRowsSnapshot.seed(connection, cases, SMALL, FEW);
-      CaseRowsSnapshot.seed(connection, cases, LARGE, MANY);
-    }
-  }
-
-  /**
-   * Seeds two more partnerships for the list benchmarks only. No cases are opened in them during
-   * the run.
-   */
-  void seedLists() throws SQLException {
-    try (Connection connection = connect()) {
-      for (String copy : List.of(SHORT_LIST, LONG_LIST)) {
-        copyPartnership(connection, copy);
-        CaseRowsSnapshot.seed(connection, cases, copy, CaseRowsSnapshot.BLOCK);
-      }
-      for (int copy = 1; copy < MOST / CaseRowsSnapshot.BLOCK; copy++) {
-        cases.get(0).multiply(connection, LONG_LIST, copy);
-      }
-    }
-  }
-
   static TenantUser user(String partnership) {
     return new TenantUser(new PartnershipId(partnership), PERSON);
-  }
-
-  /** Returns the rows per case in one table, or in all tables if none is named. */
-  double rows(String table) {
-    return cases.stream()
-        .mapToInt(caseRowsSnapshot -> caseRowsSnapshot.count(table))
-        .average()
-        .orElseThrow();
-  }
-
-  CaseView read(int number) {
-    return casework.cases().view(user(SMALL), CaseRowsSnapshot.reference(number)).orElseThrow();
-  }
-
-  CaseView open() {
-    return done(casework.cases().refer(user(SMALL), REFERRAL, CommandOptions.now()));
-  }
-
-  CaseView record(int number) {
-    return done(
-        casework
-            .cases()
-            .execute(user(SMALL), CaseRowsSnapshot.reference(number), FACTS, CommandOptions.now()));
   }
 
   static CaseView done(Outcome<CaseView> outcome) {
@@ -206,12 +152,6 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
               "abuse", new Value.Choice("suspected"),
               "place", new Value.Choice("our-area")),
           Map.of("reason", new Value.Text("Taken to hospital with unexplained injuries.")));
-
-  private static final ReviewCommand.RecordFacts FACTS =
-      new ReviewCommand.RecordFacts(
-          Map.of(
-              "looked-after", new Value.YesNo(true),
-              "subject-name", new Value.Text("Child Aspen")));
 
   @Override
   public void close() {

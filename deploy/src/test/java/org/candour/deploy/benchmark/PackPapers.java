@@ -1,18 +1,13 @@
 package org.candour.deploy.benchmark;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import javax.imageio.ImageIO;
-import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
@@ -21,18 +16,9 @@ import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/**
- * Benchmarks the wait from button press to PDF for a pack of about 300 pages with a long
- * chronology, ten Word files, PDFs and scans. It is the first pack after startup, with a 512 MB
- * heap. Run by {@code deploy/measure packs}.
- */
-@DisplayName("Benchmark of packs")
-@EnabledIfSystemProperty(named = "candour.measure", matches = "true")
-class PackBenchmark {
+/** The papers of a pack of about 300 pages: a long chronology, Word files, PDFs and scans. */
+final class PackPapers {
   private static final int ENTRIES = 200;
   private static final int FILES = 10;
   private static final int WORD_FILES = 10;
@@ -41,53 +27,7 @@ class PackBenchmark {
   private static final int SCANS = 20;
   private static final int SCAN = 2_000_000;
 
-  @Test
-  void the_first_of_300_pages() throws Exception {
-    measure("with LibreOffice", Map.of("CANDOUR_FILES_CONVERTER", "/usr/bin/soffice"));
-  }
-
-  @Test
-  void the_same_without_a_converter() throws Exception {
-    measure("without LibreOffice", Map.of("CANDOUR_FILES_CONVERTER", "none"));
-  }
-
-  private static void measure(String setUp, Map<String, String> environment) throws Exception {
-    try (SmallHeapService running = SmallHeapService.start(environment)) {
-      SimulatedAgencyUser agency = SimulatedAgencyUser.asked(running.door());
-      answers(agency);
-      PageClient manager = running.manager();
-      attaches(manager, agency.aCase() + "/files");
-      double before = running.peakMemory();
-      double worked = running.processorTime();
-      int logStart = Files.readString(running.gcLog()).length();
-      double converting = running.childProcessorTime();
-      long begin = System.nanoTime();
-      String pack = manager.send(agency.answer().replaceFirst("/steps/.*", "/packs"), Map.of());
-      String page = awaitPack(manager, pack);
-      double seconds = (System.nanoTime() - begin) / 1e9;
-      worked = running.processorTime() - worked;
-      double maximum = running.peakMemory();
-      byte[] file = manager.file(PageClient.link(page, "[^\"]+/pdf")).readAllBytes();
-      Files.write(Path.of("target", "measured-pack.pdf"), file); // for visual inspection
-      try (PDDocument pdf = Loader.loadPDF(file)) {
-        assertThat(pdf.getNumberOfPages()).as("pages").isBetween(260, 350);
-        System.out.printf(
-            Locale.UK,
-            "a first pack of %d pages and %d MB %s: %.1f s%n"
-                + "  processor time: %.1f s in the service, %.1f s in the converter%n"
-                + "  memory of the service: %.0f MB before, %.0f MB at most; %s%n",
-            pdf.getNumberOfPages(),
-            file.length >> 20,
-            setUp,
-            seconds,
-            worked,
-            running.childProcessorTime() - converting,
-            before,
-            maximum,
-            LoadProbe.heap(Files.readString(running.gcLog()).substring(logStart)));
-      }
-    }
-  }
+  private PackPapers() {}
 
   /** Polls until the pack is ready, as the page does. */
   static String awaitPack(PageClient manager, String pack)
