@@ -1,5 +1,6 @@
 package org.candour.deploy.architecture;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -7,14 +8,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.CommandRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -31,10 +30,6 @@ class ManualTest {
           "(?<![0-9A-Za-z+=])(?!ed25519)(?=[a-f]*[0-9])([0-9a-f]{7}|[0-9a-f]{40})"
               + "(?![0-9A-Za-z+=])");
 
-  private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
-  private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
-  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-
   @Test
   void names_no_commit() throws IOException {
     assertEquals(
@@ -42,52 +37,18 @@ class ManualTest {
   }
 
   @Test
-  void has_no_dead_link() throws IOException {
-    assertEquals(List.of(), problems(page -> links(page).filter(link -> !resolves(page, link))));
-  }
-
-  /** Returns the links from a page to other project files. */
-  private static Stream<String> links(Path page) {
-    return LINK.matcher(CODE.matcher(text(page)).replaceAll(""))
-        .results()
-        .map(link -> link.group(1))
-        .filter(link -> !link.matches("https?://.*"));
-  }
-
-  private static Path target(Path page, String link) {
-    String file = link.split("#", 2)[0];
-    return file.isEmpty() ? page : page.resolveSibling(file).normalize();
+  void has_no_dead_link() throws Exception {
+    CommandRun.of(new ProcessBuilder("./check-links", "..")).expect(0);
   }
 
   @Test
-  void links_to_each_of_its_pages() throws IOException {
-    Set<Path> ledTo = new HashSet<>(Set.of(TOP.resolve("README.md").normalize()));
-    problems(
-        page -> {
-          links(page)
-              .map(link -> target(page, link))
-              .filter(to -> !to.equals(page))
-              .forEach(ledTo::add);
-          return Stream.empty();
-        });
-    assertEquals(
-        List.of(),
-        problems(page -> Stream.of("no page leads here").filter(problem -> !ledTo.contains(page))));
-  }
-
-  private static boolean resolves(Path page, String link) {
-    String[] parts = link.split("#", 2);
-    Path to = target(page, link);
-    return Files.exists(to) && (parts.length == 1 || headings(to).anyMatch(parts[1]::equals));
-  }
-
-  /** Returns the anchors of a page's headings. */
-  private static Stream<String> headings(Path page) {
-    return HEADING
-        .matcher(text(page).replaceAll("(?s)```.*?```", ""))
-        .results()
-        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-        .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'));
+  void links_to_each_of_its_pages() throws Exception {
+    CommandRun targets = CommandRun.of(new ProcessBuilder("./check-links", "..", "list"));
+    assertThat(pagesIn(TOP))
+        .map(page -> TOP.relativize(page).toString())
+        .filteredOn(page -> !page.equals("README.md"))
+        .isNotEmpty()
+        .isSubsetOf(targets.output().lines().toList());
   }
 
   /** Returns the problems on all pages, each with its page. */
