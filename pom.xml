@@ -104,8 +104,6 @@
     <arquillian-payara.version>3.1</arquillian-payara.version>
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
-    <maven-artifact.version>3.10.3</maven-artifact.version>
-    <semver4j.version>6.0.0</semver4j.version>
 
     <!-- Static checks: Error Prone 2.43 and later need a newer JDK than 17 -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -555,25 +553,6 @@
             <artifactId>Saxon-HE</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.maven</groupId>
-        <artifactId>maven-artifact</artifactId>
-        <version>${maven-artifact.version}</version>
-        <scope>test</scope>
-        <exclusions>
-          <!-- version comparison needs none of its dependencies -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.semver4j</groupId>
-        <artifactId>semver4j</artifactId>
-        <version>${semver4j.version}</version>
-        <scope>test</scope>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -229,15 +229,6 @@
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>
     </dependency>
-    <!-- Maven and npm version comparison, for the vulnerability scan (deploy/weaknesses) -->
-    <dependency>
-      <groupId>org.apache.maven</groupId>
-      <artifactId>maven-artifact</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.semver4j</groupId>
-      <artifactId>semver4j</artifactId>
-    </dependency>
     <!-- lets benchmarks run the store outside the server -->
     <dependency>
       <groupId>org.eclipse.persistence</groupId>
