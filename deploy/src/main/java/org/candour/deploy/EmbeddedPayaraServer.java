@@ -8,7 +8,9 @@ import fish.payara.micro.boot.PayaraMicroLauncher;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,12 +132,17 @@ final class EmbeddedPayaraServer implements AutoCloseable {
   }
 
   private void shutDown() {
+    PrintStream console = System.out;
+    // Payara 7 prints a debugging line here. The log has a stream of its own.
+    System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     try {
       runtime.shutdown();
     } catch (IllegalStateException stopped) {
       // on a shutdown during startup, Payara's own hook runs first
     } catch (BootstrapException e) {
       throw new IllegalStateException(e);
+    } finally {
+      System.setOut(console);
     }
   }
 
