@@ -111,6 +111,8 @@
     <google-java-format.version>1.27.0</google-java-format.version>
     <!-- a commit limits the formatter to the files that differ from it -->
     <format.since>NONE</format.since>
+    <!-- Error Prone and NullAway pass over the files whose paths match this regular expression -->
+    <errorprone.unchecked>NONE</errorprone.unchecked>
     <!-- These checks only concern libraries that the project does not use, yet each visits all the code: Android, AutoValue,
          Dagger, Flogger, Guava, Guice, Joda-Time, JUnit 3 and 4, Mockito, Protocol Buffers, RxJava, SWIG, Truth, and the compiler's
          and Error Prone's own APIs and annotations. When you add such a library, take its checks off this list. -->
@@ -608,7 +610,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -XepExcludedPaths:${errorprone.unchecked} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -633,7 +635,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -Xep:NullAway:OFF</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -XepExcludedPaths:${errorprone.unchecked} -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
