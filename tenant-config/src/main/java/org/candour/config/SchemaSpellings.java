@@ -185,9 +185,12 @@ final class SchemaSpellings {
     return id(schemas);
   }
 
-  /** Identifies schemas by their paths, because comparing their content would be slow. */
+  /**
+   * Identifies schemas by their paths, because comparing their content would be slow. The id is
+   * interned, because it is long and is looked up for every node of a document.
+   */
   private static String id(List<PolicyNode> schemas) {
-    return String.join(" ", schemas.stream().map(schema -> schema.path().text()).toList());
+    return String.join(" ", schemas.stream().map(schema -> schema.path().text()).toList()).intern();
   }
 
   /** Lower-cases a name whose only capital is its first letter; empty for any other name. */
@@ -214,7 +217,7 @@ final class SchemaSpellings {
    */
   static Optional<String> withPlainHyphens(String text) {
     return Optional.of(text)
-        .filter(candidate -> DASHES.matcher(candidate).find())
+        .filter(candidate -> !isPlain(candidate) && DASHES.matcher(candidate).find())
         .map(SchemaSpellings::normalise)
         .filter(normalised -> ID.matcher(normalised).matches());
   }

@@ -3,6 +3,7 @@ package org.candour.config.cleanup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -98,7 +99,12 @@ final class NonTextFormatDetector {
   private static Optional<NonTextFormat> detectTextFormat(String begins) {
     return TAG.matcher(begins).find()
         ? Optional.of(NonTextFormat.WEB_PAGE)
-        : Optional.of(NonTextFormat.MAIL).filter(mail -> MAIL.matcher(begins).find());
+        : Optional.of(NonTextFormat.MAIL).filter(mail -> hasMailHeader(begins));
+  }
+
+  /** Searching for the name is faster than the pattern. */
+  private static boolean hasMailHeader(String begins) {
+    return begins.toLowerCase(Locale.ROOT).contains("mime-version:") && MAIL.matcher(begins).find();
   }
 
   private static String latin(byte[] bytes, int length) {

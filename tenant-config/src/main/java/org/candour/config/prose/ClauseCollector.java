@@ -67,11 +67,15 @@ final class ClauseCollector {
   }
 
   void addStatement(Rule rule, String topic, RuleDescription description) {
-    boolean whole = description.parts().isEmpty() && !description.message().matches("(?s).*[.!?]");
+    boolean whole = description.parts().isEmpty() && !endsSentence(description.message());
     add(
         rule,
         new PolicyStatement(
             topic, description.message() + (whole ? "." : ""), description.parts(), false, at));
+  }
+
+  private static boolean endsSentence(String message) {
+    return message.endsWith(".") || message.endsWith("!") || message.endsWith("?");
   }
 
   /** Adds a statement that the framework sets nothing here. */

@@ -1,6 +1,7 @@
 package org.candour.config.prose;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
@@ -10,6 +11,7 @@ import org.candour.domain.rule.RuleDescription;
  */
 public final class PolicyMarkdownRenderer {
   private static final int MAX_HEADING_LEVEL = 6;
+  private static final Pattern MARKUP = Pattern.compile("([\\\\`*_\\[\\]<>#|])");
 
   private final StringBuilder out = new StringBuilder();
 
@@ -94,6 +96,6 @@ public final class PolicyMarkdownRenderer {
 
   /** Escapes Markdown syntax, so that a framework's text is never treated as markup. */
   private static String escape(String text) {
-    return text.replaceAll("([\\\\`*_\\[\\]<>#|])", "\\\\$1").replace("\n", " ");
+    return MARKUP.matcher(text).replaceAll("\\\\$1").replace("\n", " ");
   }
 }

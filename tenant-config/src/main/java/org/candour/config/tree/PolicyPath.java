@@ -114,7 +114,10 @@ public record PolicyPath(String text) {
   }
 
   public boolean isStep() {
-    return STEP.matcher(text).matches();
+    // Callers ask this of every path in a policy, and few get as far as the pattern.
+    PolicyPath list = parent();
+    return (list.endsWith("steps") || list.text.equals("case duties"))
+        && STEP.matcher(text).matches();
   }
 
   /** Returns the pathway of the step that contains this path. */

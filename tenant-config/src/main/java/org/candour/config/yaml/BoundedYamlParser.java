@@ -77,7 +77,8 @@ public final class BoundedYamlParser {
    * callers. Returns empty if there is any error.
    */
   public static Optional<YamlTree> parseWithEvents(String text, Consumer<Event> listener) {
-    if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+    // A char takes at most three bytes.
+    if (text.length() > MAX_BYTES / 3 && text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       return Optional.empty();
     }
     Parsed fresh = parseUncached(text, listener, UnaryOperator.identity());

@@ -17,14 +17,11 @@ public final class LineIndex {
 
   public LineIndex(String text) {
     this.text = text;
-    this.noSurrogates =
-        text.chars().noneMatch(character -> Character.isSurrogate((char) character));
-    for (int i = 0; i < text.length(); i++) {
-      char character = text.charAt(i);
-      boolean windows = character == '\r' && i + 1 < text.length() && text.charAt(i + 1) == '\n';
-      if (character == '\n' || (character == '\r' && !windows)) {
-        starts.add(i + 1);
-      }
+    this.noSurrogates = text.codePointCount(0, text.length()) == text.length();
+    // Every line ending becomes a line feed at the offset of its last character.
+    String feeds = text.indexOf('\r') < 0 ? text : text.replace("\r\n", " \n").replace('\r', '\n');
+    for (int end = feeds.indexOf('\n'); end >= 0; end = feeds.indexOf('\n', end + 1)) {
+      starts.add(end + 1);
     }
   }
 

@@ -11,12 +11,15 @@ public final class YamlTree {
   private static final int NODE_BYTES = 350;
 
   private final YamlNode.Keys root;
+
+  /** Filled on first use, because only a document with a semantic problem needs it. */
   private final Map<String, SourceLocation> locations = new HashMap<>();
-  private long estimatedBytes;
+
+  private final long estimatedBytes;
 
   public YamlTree(YamlNode.Keys root) {
     this.root = root;
-    index(root);
+    this.estimatedBytes = estimate(root);
   }
 
   public YamlNode.Keys root() {
@@ -32,7 +35,10 @@ public final class YamlTree {
    * Returns the location of the first of these paths that exists, or else of the first path's
    * nearest ancestor.
    */
-  public SourceLocation location(String... paths) {
+  public synchronized SourceLocation location(String... paths) {
+    if (locations.isEmpty()) {
+      index(root);
+    }
     for (String path : paths) {
       SourceLocation location = locations.get(path);
       if (location != null) {
@@ -56,8 +62,23 @@ public final class YamlTree {
     return "rule: " + rule;
   }
 
+  private static long estimate(YamlNode node) {
+    long bytes = NODE_BYTES + 2L * node.location().path().length();
+    if (node instanceof YamlNode.Keys keys) {
+      for (YamlNode.Entry entry : keys.entries().values()) {
+        bytes += estimate(entry.value());
+      }
+    } else if (node instanceof YamlNode.Items items) {
+      for (YamlNode item : items.items()) {
+        bytes += estimate(item);
+      }
+    } else if (node instanceof YamlNode.Text text) {
+      bytes += 2L * text.text().length();
+    }
+    return bytes;
+  }
+
   private void index(YamlNode node) {
-    estimatedBytes += NODE_BYTES + 2L * node.location().path().length();
     locations.putIfAbsent(node.location().path(), node.location());
     if (node instanceof YamlNode.Keys keys) {
       if (keys.at("says").isPresent() && keys.at("rule").orElse(keys) instanceof YamlNode.Text id) {
@@ -66,8 +87,6 @@ public final class YamlTree {
       keys.entries().values().forEach(this::index);
     } else if (node instanceof YamlNode.Items items) {
       items.items().forEach(this::index);
-    } else if (node instanceof YamlNode.Text text) {
-      estimatedBytes += 2L * text.text().length();
     }
   }
 

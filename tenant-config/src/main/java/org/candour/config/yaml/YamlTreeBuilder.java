@@ -152,13 +152,13 @@ final class YamlTreeBuilder {
         scalar.isPlain() && lines.nextNonBlank(end(scalar)) == '#'
             ? lines.restOfLine(end(scalar))
             : "";
-    if (CUT.matcher(rest).matches()) {
+    if (!rest.isEmpty() && CUT.matcher(rest).matches()) {
       errors.add(own, Kind.CUT_BY_NOTE, scalar.getValue(), rest.strip());
     }
     if (scalar.getValue().indexOf('\uFFFD') >= 0) {
       errors.add(own, Kind.LOST_SIGN, scalar.getValue());
     }
-    if (!scalar.getValue().codePoints().allMatch(YamlTreeBuilder::isStorable)) {
+    if (!isStorable(scalar.getValue())) {
       errors.add(own, Kind.BAD_SIGN);
     }
     if (open.peek() instanceof CollectionNodeBuilder.OfKeys keys && keys.awaitsKey()) {
@@ -174,6 +174,16 @@ final class YamlTreeBuilder {
       SourceLocation location = open.isEmpty() ? own : open.element().withPath(own);
       add(new YamlNode.Text(location, retained.apply(scalar.getValue())));
     }
+  }
+
+  private static boolean isStorable(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char character = text.charAt(i);
+      if (character < ' ' || character > '~') {
+        return text.codePoints().allMatch(YamlTreeBuilder::isStorable);
+      }
+    }
+    return true;
   }
 
   /**
