@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
@@ -95,14 +94,21 @@ final class PolicyDocument {
   /** Moves a rule under {@code rules} if its definition was removed but it is still referred to. */
   private void keepRulesInUse() {
     Set<String> missing = new HashSet<>();
-    root.descendants()
-        .forEach(
-            node ->
-                Stream.of("rule", "also carries", "reason")
-                    .forEach(key -> missing.addAll(node.texts(key))));
-    root.descendants()
-        .filter(node -> node.has("says"))
-        .forEach(node -> missing.remove(node.text("rule")));
+    Set<String> defined = new HashSet<>();
+    for (PolicyNode section : root.descendants().filter(PolicyNode::isMapping).toList()) {
+      for (String key : List.of("rule", "also carries", "reason")) {
+        if (section.has(key)) {
+          missing.addAll(section.texts(key));
+        }
+      }
+      if (section.has("says")) {
+        defined.add(section.text("rule"));
+      }
+    }
+    missing.removeAll(defined);
+    if (missing.isEmpty()) {
+      return;
+    }
     List<PolicyNode> rules = new ArrayList<>(root.items("rules"));
     for (PolicyNode section : original.root().descendants().toList()) {
       if (section.has("says") && missing.remove(section.text("rule"))) {

@@ -38,9 +38,10 @@ public final class BatchEditor {
   }
 
   private static String applyToSections(YamlLayout layout, List<YamlEdit> edits) {
+    String newline = layout.yaml().contains("\r\n") ? "\r\n" : "\n";
     Map<Section, List<YamlEdit>> bySection = new LinkedHashMap<>();
     for (YamlEdit edit : edits) {
-      Section section = section(layout.yaml(), enclosing(layout, edit));
+      Section section = section(layout.yaml(), newline, enclosing(layout, edit));
       bySection.computeIfAbsent(section, s -> new ArrayList<>()).add(edit);
     }
     StringBuilder text = new StringBuilder(layout.yaml());
@@ -79,12 +80,13 @@ public final class BatchEditor {
         .findFirst();
   }
 
-  private static Section section(String yaml, List<YamlSpan> entries) {
+  private static Section section(String yaml, String newline, List<YamlSpan> entries) {
     StringBuilder ancestors = new StringBuilder();
     for (YamlSpan ancestor : entries.subList(0, entries.size() - 1)) {
       ancestors
           .append(yaml, lineStart(yaml, ancestor), ancestor.key().orElseThrow().to())
-          .append(yaml.contains("\r\n") ? ":\r\n" : ":\n");
+          .append(':')
+          .append(newline);
     }
     YamlSpan entry = entries.get(entries.size() - 1);
     int lineEnd = yaml.indexOf('\n', entry.to() - 1);

@@ -69,9 +69,7 @@ public sealed interface YamlEdit {
     } else {
       changed = splice.remove(((Remove) this).path());
     }
-    Optional<Object> actual = YamlLayout.valueOf(changed);
-    if (!actual.map(Object::toString).equals(Optional.of(expected(layout).toString()))) {
-      // Compared as strings, because key order matters too.
+    if (YamlLayout.of(changed).filter(result -> isOnlyChange(layout, result)).isEmpty()) {
       throw new IllegalArgumentException(
           affectedPath() + " cannot be changed on its own. Edit it as text");
     }
@@ -92,16 +90,18 @@ public sealed interface YamlEdit {
         .value();
   }
 
-  private Object expected(YamlLayout layout) {
+  private boolean isOnlyChange(YamlLayout before, YamlLayout after) {
     if (this instanceof Put put) {
-      return replaced(layout, layout.at(put.path()), Optional.of(put.value()));
+      return matches(before.root(), after.root(), before.at(put.path()), put.value());
     }
     if (this instanceof Add add) {
-      YamlSpan into = layout.at(add.path());
-      return replaced(
-          layout, into, Optional.of(with(PolicyNode.of(into.value()), add.key(), add.value())));
+      YamlSpan into = before.at(add.path());
+      Object longer = with(PolicyNode.of(into.value()), add.key(), add.value());
+      return matches(before.root(), after.root(), into, longer);
     }
-    return replaced(layout, layout.at(((Remove) this).path()), Optional.empty());
+    YamlSpan part = before.at(((Remove) this).path());
+    YamlSpan parent = before.parent(part).orElseThrow();
+    return matches(before.root(), after.root(), parent, without(parent, part));
   }
 
   private static Object with(PolicyNode into, Optional<String> key, Object value) {
@@ -113,25 +113,32 @@ public sealed interface YamlEdit {
     return items;
   }
 
-  /**
-   * Returns the value of the whole document with one node replaced, or removed if {@code value} is
-   * empty.
-   */
-  private static Object replaced(YamlLayout layout, YamlSpan part, Optional<Object> value) {
-    Optional<YamlSpan> parent = layout.parent(part);
-    if (parent.isEmpty()) {
-      return value.orElseThrow();
-    }
-    PolicyNode container = PolicyNode.of(parent.get().value());
+  private static Object without(YamlSpan parent, YamlSpan part) {
+    PolicyNode container = PolicyNode.of(parent.value());
     if (container.isMapping()) {
-      String key = part.key().orElseThrow().name();
-      value.ifPresentOrElse(
-          replacement -> container.put(key, replacement), () -> container.remove(key));
-      return replaced(layout, parent.get(), Optional.of(container));
+      return container.remove(part.key().orElseThrow().name());
     }
     List<Object> items = new ArrayList<>(container.items());
-    int index = parent.get().parts().indexOf(part);
-    value.ifPresentOrElse(replacement -> items.set(index, replacement), () -> items.remove(index));
-    return replaced(layout, parent.get(), Optional.of(items));
+    items.remove(parent.parts().indexOf(part));
+    return items;
+  }
+
+  /** Returns whether a node is as it was, except that the target has the expected value. */
+  private static boolean matches(YamlSpan was, YamlSpan is, YamlSpan target, Object expected) {
+    if (!was.path().equals(is.path())) {
+      return false;
+    }
+    if (was.path().equals(target.path()) && was.from() == target.from()) {
+      // Compared as strings, because key order matters too.
+      return is.value().toString().equals(expected.toString());
+    }
+    boolean same =
+        was.kind() == is.kind()
+            && was.text().equals(is.text())
+            && was.parts().size() == is.parts().size();
+    for (int i = 0; same && i < was.parts().size(); i++) {
+      same = matches(was.parts().get(i), is.parts().get(i), target, expected);
+    }
+    return same;
   }
 }

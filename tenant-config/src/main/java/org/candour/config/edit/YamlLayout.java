@@ -27,6 +27,7 @@ public final class YamlLayout {
   private final Map<String, YamlSpan> all = new LinkedHashMap<>();
   private final Map<String, YamlSpan> above = new LinkedHashMap<>();
   private final YamlSpan root;
+  private final List<String> paths;
 
   private record Indexed(Optional<YamlLayout> layout, long estimatedBytes)
       implements TextCache.Value {}
@@ -36,6 +37,7 @@ public final class YamlLayout {
     this.offsets = offsets(yaml);
     this.root = part(next(events), "", Optional.empty(), false, events);
     index(root);
+    this.paths = List.copyOf(all.keySet());
   }
 
   /**
@@ -109,7 +111,7 @@ public final class YamlLayout {
 
   /** Returns every path, in document order. */
   public List<String> paths() {
-    return List.copyOf(all.keySet());
+    return paths;
   }
 
   String yaml() {
@@ -220,15 +222,20 @@ public final class YamlLayout {
   }
 
   private int offsetOf(Optional<Mark> mark) {
-    return offsets[mark.orElseThrow().getIndex()];
+    int index = mark.orElseThrow().getIndex();
+    return offsets.length == 0 ? Math.min(index, yaml.length()) : offsets[index];
   }
 
   /**
    * Maps the parser's code point indexes to string indexes. Otherwise an emoji would shift every
-   * later offset.
+   * later offset. Empty if the indexes are the same, as they nearly always are.
    */
   private static int[] offsets(String yaml) {
-    int[] offsets = new int[yaml.codePointCount(0, yaml.length()) + 2];
+    int codePoints = yaml.codePointCount(0, yaml.length());
+    if (codePoints == yaml.length()) {
+      return new int[0];
+    }
+    int[] offsets = new int[codePoints + 2];
     int n = 0;
     for (int at = 0; at < yaml.length(); at += Character.charCount(yaml.codePointAt(at))) {
       offsets[n++] = at;
