@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.tree.PolicyNode;
@@ -34,7 +33,7 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
 
   /** Returns as much of the framework as can be read. */
   public Optional<Framework> framework() {
-    return ParsedDraft.of(yaml, UploadContext.unknown()).lenientFramework();
+    return lexicon.framework();
   }
 
   /** Returns a copy of the node at a path, which may be missing. */

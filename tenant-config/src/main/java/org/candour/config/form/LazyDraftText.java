@@ -12,6 +12,10 @@ public final class LazyDraftText {
     this.yaml = yaml;
   }
 
+  String yaml() {
+    return yaml;
+  }
+
   synchronized Optional<EditablePolicy> parts() {
     if (!parsed) {
       parts = EditablePolicy.of(yaml);

@@ -26,7 +26,6 @@ public record ParsedDraft(
     LazyDraftText written,
     Optional<Framework> framework,
     ExampleSuite examples,
-    Optional<PlainPolicy> policy,
     List<FrameworkError> frameworkErrors,
     List<FrameworkError> warnings) {
   /** The approximate size of a policy's sentences for each character of its text. */
@@ -47,7 +46,6 @@ public record ParsedDraft(
         new LazyDraftText(yaml),
         read.framework(),
         read.examples(),
-        policy(yaml),
         read.frameworkErrors(),
         read.warnings());
   }
@@ -66,6 +64,11 @@ public record ParsedDraft(
                     policy ->
                         new FrameworkReader().readUnvalidated(policy.yaml(), new ErrorCollector()))
                 .map(FrameworkReader.UnvalidatedFramework::framework));
+  }
+
+  /** Returns the draft as sentences; empty if it cannot be rendered. */
+  public Optional<PlainPolicy> policy() {
+    return policy(written.yaml());
   }
 
   /** Renders a text as sentences, for callers that need nothing else. */

@@ -16,6 +16,7 @@ import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
@@ -23,11 +24,8 @@ import org.candour.domain.rule.Sentence;
 /**
  * The items in a document that a form can offer as options, by display name, so that users need not
  * know ids.
- *
- * @param root the whole document
- * @param yaml its text, which is parsed only to put steps in order
  */
-public record ReferenceOptions(PolicyNode root, String yaml) {
+public final class ReferenceOptions {
   private static final String REFERRAL = "referral";
 
   private static final Map<String, String> GROUP_LABELS =
@@ -42,6 +40,28 @@ public record ReferenceOptions(PolicyNode root, String yaml) {
           "occasions", "Events",
           "facts", "Case details",
           "appointment asks", "Declarations");
+
+  private final PolicyNode root;
+  private final String yaml;
+  private Optional<Framework> framework = Optional.empty();
+
+  /** Takes the whole document and its text, which is parsed only to put steps in order. */
+  ReferenceOptions(PolicyNode root, String yaml) {
+    this.root = root;
+    this.yaml = yaml;
+  }
+
+  PolicyNode root() {
+    return root;
+  }
+
+  /** Returns as much of the framework as can be read. One form asks for it many times. */
+  synchronized Optional<Framework> framework() {
+    if (framework.isEmpty()) {
+      framework = ParsedDraft.of(yaml, UploadContext.unknown()).lenientFramework();
+    }
+    return framework;
+  }
 
   /** Returns the options of the given kinds that the section at this path may refer to. */
   public List<PolicyFormOption> options(List<String> kinds, PolicyPath at, PolicyNode part) {
@@ -198,7 +218,7 @@ public record ReferenceOptions(PolicyNode root, String yaml) {
   /** Returns the steps of a review type in the order of its diagram. */
   public List<PolicyNode> asDrawn(PolicyNode steps) {
     List<String> order =
-        ParsedDraft.of(yaml, UploadContext.unknown()).lenientFramework().stream()
+        framework().stream()
             .flatMap(framework -> framework.pathways().stream())
             .filter(review -> PathwayGraph.stepsPath(review).equals(steps.path().text()))
             .flatMap(review -> PathwayLayout.of(review).steps().stream())
