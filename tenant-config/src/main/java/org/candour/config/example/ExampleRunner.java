@@ -83,6 +83,15 @@ public final class ExampleRunner {
     }
   }
 
+  /** Returns the state that a resolved example's {@code given} actions leave. */
+  ExampleRun afterSetup(Example whole) {
+    Checkpoint given = begin(whole);
+    for (ExampleAction action : whole.given()) {
+      given = given.then(whole, action.asSetup());
+    }
+    return given.run().copy();
+  }
+
   private Checkpoint begin(Example whole) {
     ExampleRun run = new ExampleRun(framework, calendar, whole);
     return initialStates.computeIfAbsent(

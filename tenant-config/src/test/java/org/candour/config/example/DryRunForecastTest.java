@@ -26,7 +26,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -62,17 +61,15 @@ class DryRunForecastTest {
   private record ExampleCase(CaseFile caseFile, Instant now, PersonId team) {}
 
   private static List<ExampleCase> runExamples(Framework framework, ExampleSuite examples) {
-    WorkingCalendar calendar = BankHolidays.of(framework.bankHolidays());
+    ExampleRunner runner = examples.runner(framework, BankHolidays.of(framework.bankHolidays()));
     List<ExampleCase> all = new ArrayList<>();
     List<Example> candidates = examples.all();
     for (int i = 0; i < candidates.size(); i += EVERY) {
       Example example = candidates.get(i);
       try {
         Example whole = examples.withInheritedActions(example, new LinkedHashSet<>());
-        ExampleRun run = new ExampleRun(framework, calendar, whole);
-        ExampleActionRunner playing = new ExampleActionRunner(run, whole);
-        whole.given().forEach(playing::perform);
-        playing.perform(whole.when());
+        ExampleRun run = runner.afterSetup(whole);
+        new ExampleActionRunner(run, whole).perform(whole.when());
         if (run.isCaseOpened()) {
           all.add(
               new ExampleCase(run.caseFile(), run.now(), new PersonId(run.businessUnitMember())));
@@ -112,7 +109,7 @@ class DryRunForecastTest {
               .orElseThrow();
       kinds.addAll(
           compared(
-              framework, draft, runExamples(framework, BundledFrameworks.examples(partnership))));
+              framework, draft, runExamples(framework, BundledExamples.of(partnership).suite())));
     }
     assertTrue(kinds.remove(CaseDifference.Kind.LATER));
     kinds.remove(CaseDifference.Kind.SOONER); // deadlines counted back from another date

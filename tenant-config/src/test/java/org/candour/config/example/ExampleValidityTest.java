@@ -3,18 +3,15 @@ package org.candour.config.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.common.projection.ProgressProjector;
-import org.candour.config.BundledFrameworks;
-import org.candour.config.calendar.BankHolidays;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -33,24 +30,25 @@ class ExampleValidityTest {
   @ParameterizedTest
   @MethodSource("org.candour.config.BundledFrameworks#partnerships")
   void now_and_around_its_deadlines(PartnershipId partnership) {
-    Framework framework = BundledFrameworks.framework(partnership);
-    WorkingCalendar calendar = BankHolidays.of(framework.bankHolidays());
-    ExampleSuite suite = BundledFrameworks.examples(partnership);
-    List<Example> examples = suite.all();
-    int intervals = 0;
+    BundledExamples bundled = BundledExamples.of(partnership);
+    List<Example> examples = bundled.suite().all();
+    // An example that is refused, or that only asks, leaves the case that another has left.
+    Set<List<Object>> intervals = new HashSet<>();
     for (int i = 0; i < examples.size(); i += SAMPLE_EVERY) {
-      Example example = suite.withInheritedActions(examples.get(i), new LinkedHashSet<>());
-      ExampleRun run = new ExampleRun(framework, calendar, example);
-      example.given().forEach(action -> new ExampleActionRunner(run, example).perform(action));
+      Example example =
+          bundled.suite().withInheritedActions(examples.get(i), new LinkedHashSet<>());
+      ExampleRun run = bundled.runner().afterSetup(example);
       new ExampleActionRunner(run, example).perform(example.when());
       if (run.isCaseOpened()) {
+        CaseFile caseFile = run.caseFile();
         for (Instant start : starts(run)) {
-          assertSameAtBothEnds(example, run.caseFile(), start);
-          intervals++;
+          if (intervals.add(List.of(caseFile.journal(), caseFile.appointments().all(), start))) {
+            assertSameAtBothEnds(example, caseFile, start);
+          }
         }
       }
     }
-    assertThat(intervals).isPositive();
+    assertThat(intervals).isNotEmpty();
   }
 
   /** Now, and either side of the next limit and of every limit that ends during a day. */

@@ -11,6 +11,7 @@ import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.error.ErrorCollector;
+import org.candour.config.example.BundledExamples;
 import org.candour.config.example.Example;
 import org.candour.config.example.ExampleCase;
 import org.candour.config.example.ExampleResult;
@@ -28,7 +29,11 @@ import org.candour.domain.time.WorkingCalendar;
  * one of its tests.
  */
 record EnforcementProof(
-    YamlNode.Keys document, Framework framework, ExampleSuite examples, WorkingCalendar calendar) {
+    YamlNode.Keys document,
+    Framework framework,
+    ExampleSuite examples,
+    ExampleRunner unchanged,
+    WorkingCalendar calendar) {
 
   /** Expectations that only read the policy back, so they differ whether or not it is enforced. */
   private static final Set<String> ECHOES = Set.of("seats", "agenda", "tells");
@@ -46,7 +51,8 @@ record EnforcementProof(
             .orElseThrow()
             .root(),
         framework,
-        BundledFrameworks.examples(partnership),
+        BundledExamples.of(partnership).suite(),
+        BundledExamples.of(partnership).runner(),
         BankHolidays.of(framework.bankHolidays()));
   }
 
@@ -105,8 +111,7 @@ record EnforcementProof(
     ExampleRunner loosened = examples.runner(mutant, calendar);
     for (Example example : named) {
       ExampleResult result = loosened.result(example);
-      if (changesBehaviour(result)
-          && examples.runner(framework, calendar).result(example).passed()) {
+      if (changesBehaviour(result) && unchanged.result(example).passed()) {
         return Optional.of(example.id() + ": " + result.differences().get(0));
       }
     }

@@ -12,7 +12,6 @@ import org.candour.config.example.ExampleResult;
 import org.candour.config.example.ExampleRunner;
 import org.candour.config.example.ExampleSuite;
 import org.candour.config.yaml.YamlNode;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.time.WorkingCalendar;
 
 /**
@@ -31,7 +30,7 @@ public final class RuleCoverage {
    */
   public RuleCoverage(
       YamlNode.Keys document,
-      Framework framework,
+      ExampleRunner unchanged,
       ExampleSuite examples,
       WorkingCalendar calendar) {
     this.document = document;
@@ -39,9 +38,17 @@ public final class RuleCoverage {
     this.calendar = calendar;
     this.failing =
         examples.all().parallelStream()
-            .map(examples.runner(framework, calendar)::result)
+            .map(unchanged::result)
             .filter(result -> !result.passed())
             .toList();
+  }
+
+  /**
+   * Returns the percentage of mutations that must be detected. Examples that detect 85% of all
+   * mutations often score less on a small sample, but almost never less than 60%.
+   */
+  static int floor(boolean ofAllMutations) {
+    return ofAllMutations ? 85 : 60;
   }
 
   /** Returns the examples that fail on the unmodified framework. */

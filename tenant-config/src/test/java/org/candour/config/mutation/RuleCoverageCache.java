@@ -17,6 +17,6 @@ final class RuleCoverageCache {
   private static RuleCoverage compute(PartnershipId partnership) {
     EnforcementProof bundled = EnforcementProof.of(partnership);
     return new RuleCoverage(
-        bundled.document(), bundled.framework(), bundled.examples(), bundled.calendar());
+        bundled.document(), bundled.unchanged(), bundled.examples(), bundled.calendar());
   }
 }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.example.BundledExamples;
 import org.candour.config.example.Example;
 import org.candour.config.mutation.RuleRegister;
 import org.candour.config.register.RuleEvidence.State;
@@ -102,7 +103,7 @@ class RuleEvidenceTest {
   void names_only_examples_that_list_the_rule() {
     Set<String> listed = new HashSet<>();
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
-      for (Example example : BundledFrameworks.examples(partnership).all()) {
+      for (Example example : BundledExamples.of(partnership).suite().all()) {
         String id = example.id().replaceFirst("\\[\\d+]$", "");
         example.rules().forEach(rule -> listed.add(rule + " " + id));
       }
