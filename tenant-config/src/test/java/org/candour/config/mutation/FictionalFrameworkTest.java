@@ -34,7 +34,6 @@ class FictionalFrameworkTest {
   private static final PartnershipId ID = BundledFrameworks.example();
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));
   private static final int SAMPLE = 16;
-  private static final int FLOOR = 85;
 
   /**
    * These refuse only what the engine does anyway: a referral from no agency, and a second review
@@ -89,7 +88,7 @@ class FictionalFrameworkTest {
     RuleCoverage.MutationReport bent =
         RuleCoverageCache.of(ID).runMutations(WHOLE ? Integer.MAX_VALUE : SAMPLE, 20260105L);
     assertTrue(
-        bent.detectedPercent() >= FLOOR,
+        bent.detectedPercent() >= RuleCoverage.floor(WHOLE),
         () -> bent.detectedPercent() + " % of " + bent.tried() + " noticed: " + bent.unnoticed());
   }
 

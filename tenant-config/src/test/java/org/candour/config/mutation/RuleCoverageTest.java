@@ -33,9 +33,6 @@ class RuleCoverageTest {
   private static final String ONLY = System.getProperty("candour.proof.of", "");
   private static final long SEED = 20260302L;
 
-  /** The percentage of mutations that must be detected. */
-  private static final int FLOOR = 85;
-
   static Stream<PartnershipId> shipped() {
     return BundledFrameworks.partnerships().stream()
         .filter(partnership -> ONLY.isEmpty() || partnership.value().equals(ONLY));
@@ -78,7 +75,7 @@ class RuleCoverageTest {
       bent.unnoticed().forEach(gap -> System.out.println(partnership.value() + " " + gap));
     }
     assertTrue(
-        bent.detectedPercent() >= FLOOR,
+        bent.detectedPercent() >= RuleCoverage.floor(WHOLE),
         () -> bent.detectedPercent() + " % of " + bent.tried() + " noticed: " + bent.unnoticed());
   }
 
