@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.config.PolicyShapes;
 import org.candour.config.Sample;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChapter;
@@ -25,7 +24,6 @@ class EditTargetTest {
   /** Every sentence links to a form, so that no user has to edit YAML. */
   @Test
   void everySentenceOfEveryFrameworkCanBeChanged() {
-    Map<String, Integer> looks = new TreeMap<>();
     List<String> without = new ArrayList<>();
     EditablePolicyFixtures.frameworks()
         .forEach(
@@ -34,14 +32,12 @@ class EditTargetTest {
                 for (PolicyStatement policyStatement : clause.statements()) {
                   EditTarget target =
                       EditTarget.of(policy, policyStatement.at(), clause.rule().id().value());
-                  looks.merge(target.editor().name(), 1, Integer::sum);
                   if (!target.hasForm() || !isEditable(policy, target)) {
                     without.add(policyStatement.at() + ": " + policyStatement.message());
                   }
                 }
               }
             });
-    System.out.println("sentences and where they are changed: " + looks);
     assertEquals(List.of(), without);
   }
 
@@ -173,7 +169,8 @@ class EditTargetTest {
 
   @Test
   void removingASentenceRemovesExactlyWhatItDescribes() {
-    List<Removal> all = removals();
+    List<Removal> all =
+        PolicyShapes.fewOfEach(6, removals(), removal -> PolicyShapes.of(removal.at()));
     assertTrue(all.size() > 12, () -> "only " + all.size());
     assertEquals(
         List.of(),

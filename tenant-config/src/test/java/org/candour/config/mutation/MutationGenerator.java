@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.config.PolicyShapes;
 import org.candour.config.yaml.YamlNode;
 
 /**
@@ -159,6 +160,16 @@ final class MutationGenerator {
               }
             });
     return generator.all;
+  }
+
+  /** Returns what a mutation does and where, without the ids and values of its framework. */
+  static String shape(Mutation mutation) {
+    String description = mutation.description();
+    String quoted = description.replaceFirst("^without “(.*)”$", "$1");
+    boolean dropsKey = DROPPED.contains(quoted) || OF_A_POST.contains(quoted);
+    return PolicyShapes.of(mutation.path())
+        + ": "
+        + (dropsKey ? description : description.replaceFirst("“.*”", ""));
   }
 
   private void visit(YamlNode node, Optional<String> rule) {

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.PolicyShapes;
 import org.candour.config.Sample;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.prose.PlainPolicy;
@@ -25,13 +25,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Mutates a framework in one place and compares it with the original, sentence by sentence. */
+/**
+ * Mutates a framework in one place and compares it with the original, sentence by sentence. The
+ * whole suite tries a few mutations of each shape in each framework, and {@code
+ * -Dcandour.proof=whole} tries them all.
+ */
 @Tag("sampled")
 @Tag("mutations")
 @DisplayName("Every change to a framework shows in the comparison of versions")
 class MutationsAppearInComparisonTest {
-  private static final int SAMPLE = Sample.size(8, Integer.MAX_VALUE);
-  private static final long SEED = 20260318L;
+  private static final int OF_EACH_SHAPE =
+      "whole".equals(System.getProperty("candour.proof")) ? Integer.MAX_VALUE : 3;
 
   static Stream<PartnershipId> shipped() {
     return Sample.partnerships().stream();
@@ -46,11 +50,11 @@ class MutationsAppearInComparisonTest {
             .root();
     PlainPolicy was = PlainPolicy.of(read(RuleDefinitions.hoist(root, root)));
     String text = PolicyMarkdownRenderer.of(was);
-    List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
-    Collections.shuffle(bends, new Random(SEED));
+    List<Mutation> bends =
+        PolicyShapes.fewOfEach(OF_EACH_SHAPE, MutationGenerator.of(root), MutationGenerator::shape);
     AtomicInteger changed = new AtomicInteger();
     List<String> errors = Collections.synchronizedList(new ArrayList<>());
-    bends.subList(0, Math.min(SAMPLE, bends.size())).parallelStream()
+    Sample.of(8, bends).parallelStream()
         .forEach(
             bend -> {
               Optional<PlainPolicy> is = MutantParser.read(bend.root()).map(PlainPolicy::of);
