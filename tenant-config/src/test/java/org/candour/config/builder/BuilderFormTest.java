@@ -13,8 +13,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.ReviewCategories;
-import org.candour.config.Sample;
 import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.example.PlayedReview;
 import org.candour.config.form.DefaultSource;
 import org.candour.config.form.NewSourceDocument;
@@ -34,37 +34,15 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.engine.underway.UnderWayOutline;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("sampled")
 class BuilderFormTest {
   private static final String ASKS = "reviews.rapid-review.referral.asks";
   private static final String MANAGER = "who: business-manager";
 
   private final Author author = Author.ofTemplate();
-
-  @ParameterizedTest
-  @MethodSource("org.candour.config.builder.Author#policies")
-  void saving_any_form_as_it_opened_changes_nothing(String resource) {
-    Author bundled = new Author(resource);
-    List<String> paths =
-        bundled.policy().layout().paths().stream()
-            .filter(
-                path ->
-                    path.matches(
-                        "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*(referral|(steps|duties)\\.[^.]+)\\.asks"))
-            .toList();
-    assertThat(paths).hasSizeGreaterThan(20);
-    for (String path : Sample.of(4, paths)) {
-      BuilderForm.Result result = bundled.submit(path);
-      assertThat(result.errors()).as(path).isEmpty();
-      assertThat(result.text().equals(bundled.policy().yaml())).as(path).isTrue();
-    }
-  }
 
   @Test
   void an_inserted_step_takes_its_place_with_a_deadline_and_local_rules() {
@@ -458,8 +436,9 @@ class BuilderFormTest {
         .extracting(ask -> ask.field().id())
         .contains("person-name", "is-the-family-aware");
     String colleague = before.replace("name: Hospitals", "name: Hospital trusts");
-    assertThat(ThreeWayMerge.of(before, colleague, author.policy().yaml()).text())
-        .containsSubsequence("setting:", "is-the-family-aware:");
+    String merged = ThreeWayMerge.of(before, colleague, author.policy().yaml()).text();
+    assertThat(YamlLayout.of(merged).orElseThrow().node(ASKS).keys())
+        .endsWith("setting", "is-the-family-aware");
   }
 
   @Test

@@ -46,6 +46,8 @@ class EditorInvariantTest {
     int first = Integer.getInteger("candour.editor.seed", 1);
     int seeds = Integer.getInteger("candour.editor.seeds", 1);
     return Author.policies()
+        // Its review types are all in the whole template.
+        .filter(policy -> !policy.equals("templates/children"))
         .sorted(Comparator.reverseOrder())
         .flatMap(
             policy ->

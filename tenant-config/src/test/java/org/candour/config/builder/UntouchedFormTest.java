@@ -1,0 +1,32 @@
+package org.candour.config.builder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.candour.config.Sample;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("sampled")
+class UntouchedFormTest {
+  private static final Pattern HAS_FORM =
+      Pattern.compile(
+          "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*(referral|(steps|duties)\\.[^.]+)\\.asks");
+
+  @ParameterizedTest
+  @MethodSource("org.candour.config.builder.Author#policies")
+  void saving_any_form_as_it_opened_changes_nothing(String resource) {
+    Author bundled = new Author(resource);
+    List<String> paths =
+        bundled.policy().layout().paths().stream().filter(HAS_FORM.asMatchPredicate()).toList();
+
+    assertThat(paths).hasSizeGreaterThan(20);
+    for (String path : Sample.of(4, paths)) {
+      BuilderForm.Result result = bundled.submit(path);
+      assertThat(result.errors()).as(path).isEmpty();
+      assertThat(result.text().equals(bundled.policy().yaml())).as(path).isTrue();
+    }
+  }
+}
