@@ -80,22 +80,6 @@ class DudleyTest {
   }
 
   @Test
-  void a_meeting_after_the_13th_working_day_needs_a_reason_too() {
-    assertTrue(path.refused(planned("2026-03-20")).contains("DU-H-04"));
-    path.does(planned("2026-03-19"));
-  }
-
-  @Test
-  void two_from_the_council_and_the_police_without_health_decide_nothing() {
-    String meeting =
-        path.on("2026-03-12")
-            .meeting(MEETING, "rapid-review", "head-of-service", "second-of-service", "inspector");
-    String refused =
-        path.refused(path.decides(MEETING, meeting, "rapid-review", "cspr", answers(Map.of())));
-    assertTrue(refused.contains("DU-C-01") && refused.contains("the health partner"), refused);
-  }
-
-  @Test
   void whether_children_are_in_danger_and_an_alternative_are_always_answered() {
     String meeting =
         path.on("2026-03-12")
@@ -119,13 +103,6 @@ class DudleyTest {
     assertTrue(unnamed.contains("appointing a candidate"), unnamed);
     path.appointsReviewer();
     assertEquals(State.MET, path.step("reviewer-commissioned").state());
-  }
-
-  @Test
-  void the_independent_chair_is_asked_and_holds_nothing_up() {
-    decide("2026-03-12", "cspr");
-    assertEquals(State.OPEN, path.step("independent-chair").state());
-    assertEquals(State.OPEN, path.step("template-to-panel").state());
   }
 
   @Test

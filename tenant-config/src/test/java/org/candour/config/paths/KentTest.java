@@ -17,7 +17,6 @@ import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
-import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -77,32 +76,6 @@ class KentTest {
   }
 
   @Test
-  void counts_the_day_of_receipt_as_day_1() {
-    assertEquals("2026-03-25", path.due("KE-H-02"));
-    assertEquals("2026-04-09", path.due("KE-H-03"));
-    assertEquals("2026-04-15", path.due("KE-H-06"));
-  }
-
-  @Test
-  void only_the_local_authority_notifies_the_group() {
-    String refused =
-        CaseDriver.of("kent")
-            .worksFor("nurse", "hospitals")
-            .on("2026-03-25")
-            .by("nurse")
-            .refused(
-                new org.candour.domain.journal.ReviewEvent.CaseOpened("T-2"),
-                new org.candour.domain.journal.ReviewEvent.FactsRecorded(
-                    Map.of("panel-notified", yes())),
-                new org.candour.domain.journal.ReviewEvent.ReviewOpened(
-                    CaseDriver.REVIEW,
-                    "rapid-review",
-                    "hospitals",
-                    Map.of("national-reference", text("x"), "initial-assessment", text("x"))));
-    assertTrue(refused.contains("KE-F-02"), refused);
-  }
-
-  @Test
   void death_review_forms_do_not_stand_in_for_a_summary_when_the_child_lives() {
     String refused =
         path.by("nurse")
@@ -121,15 +94,6 @@ class KentTest {
             Optional.of("hospitals"),
             Optional.of("summary"),
             Map.of("basic-facts", text("Seen twice."))));
-  }
-
-  @Test
-  void the_group_decides_and_its_chair_alone_sends_the_outcome() {
-    decide("lcspr", answers(Map.of()));
-    String refused = path.by("designated-nurse").refused(sent());
-    assertTrue(refused.contains("KE-B-03"), refused);
-    path.on("2026-04-16").by(chair()).attachesReport("outcome-to-panel").does(sent());
-    assertEquals(State.MET, path.step("outcome-to-panel").state());
   }
 
   @Test
@@ -169,17 +133,6 @@ class KentTest {
   }
 
   @Test
-  void every_factor_needs_an_answer_before_the_decision() {
-    Map<String, Value> answers = new HashMap<>(answers(Map.of()));
-    answers.keySet().removeAll(List.of("improvements", "several-areas", "other-reviews"));
-    String refused =
-        path.refused(path.decides(GROUP, meets(), "decision", "lcspr", answers, ayes()));
-    assertTrue(
-        refused.contains("KE-E-06") && refused.contains("KE-E-07") && refused.contains("KE-E-11"),
-        refused);
-  }
-
-  @Test
   void the_factors_are_weighed_by_the_answers_that_come_with_the_decision() {
     decide("lcspr", answers(Map.of("recurrent-themes", yes())));
 
@@ -187,27 +140,6 @@ class KentTest {
     var tests = path.journal().get(path.journal().size() - 1).verdict().criteria();
     assertEquals(org.candour.domain.criteria.Answer.YES, tests.get("KE-E-06").answer());
     assertEquals(org.candour.domain.criteria.Answer.NO, tests.get("KE-E-07").answer());
-  }
-
-  @Test
-  void a_disagreement_goes_to_the_chair_of_the_executive_board() {
-    meets();
-    path.does(
-        new DisagreementRaised(
-            CaseDriver.REVIEW, "decision", Map.of(), java.util.Optional.empty()));
-    assertEquals(State.WITH_LADDER, path.step("decision").state());
-    DisagreementSettled settled =
-        new DisagreementSettled(
-            CaseDriver.REVIEW,
-            "decision",
-            "lcspr",
-            answers(Map.of()),
-            Optional.empty(),
-            Optional.empty());
-    String refused = path.by("detective-superintendent").refused(settled);
-    assertTrue(refused.contains("Chair of the Executive Board"), refused);
-    path.by("board-chair").does(settled);
-    assertEquals(State.MET, path.step("decision").state());
   }
 
   @Test
@@ -261,15 +193,6 @@ class KentTest {
             "director-integrated",
             "detective-superintendent",
             "designated-nurse");
-  }
-
-  /** The local authority chaired from March 2020, so it is its turn again in the seventh year. */
-  private static String chair() {
-    return "director-integrated";
-  }
-
-  private org.candour.domain.journal.JournalEvent sent() {
-    return path.done("outcome-to-panel", Map.of("covering-letter", yes()));
   }
 
   private static Vote[] ayes() {

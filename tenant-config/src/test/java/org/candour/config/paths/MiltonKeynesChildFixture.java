@@ -91,7 +91,7 @@ final class MiltonKeynesChildFixture {
     };
   }
 
-  static Vote vote(String person, String seat, Ballot ballot) {
+  private static Vote vote(String person, String seat, Ballot ballot) {
     return new Vote(new PersonId(person), seat, ballot);
   }
 

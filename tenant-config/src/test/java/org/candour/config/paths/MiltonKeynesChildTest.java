@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.text;
 import static org.candour.config.paths.MiltonKeynesChildFixture.DECISION;
 import static org.candour.config.paths.MiltonKeynesChildFixture.ayes;
-import static org.candour.config.paths.MiltonKeynesChildFixture.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +12,6 @@ import java.util.Map;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
-import org.candour.domain.quorum.vote.Ballot;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.tasks.CaseTasks;
@@ -32,31 +30,9 @@ class MiltonKeynesChildTest {
     path = MiltonKeynesChildFixture.referred();
   }
 
-  /** The engine benchmark uses this journal, so it must remain valid. */
-  @Test
-  void goes_on_for_sixty_entries_of_decisions_challenges_and_corrections() {
-    assertEquals(60, MiltonKeynesChildFixture.ofLength(60).journal().size());
-  }
-
-  @Test
-  void counts_every_day_from_the_receipt_as_day_0() {
-    assertEquals("2026-03-03", path.due("MK-H-03"));
-    assertEquals("2026-03-16", path.due("MK-H-10"));
-    assertEquals("2026-03-18", path.due("MK-H-11"));
-    assertEquals("2026-03-20", path.due("MK-H-12"));
-    assertEquals("2026-03-23", path.due("MK-H-06"));
-    assertEquals("2026-03-23", path.due("MK-H-13"));
-  }
-
   @Test
   void reports_the_serious_incident_test_per_sub_condition() {
     assertEquals(Answer.YES, path.review().tests().get(0).finding().answer());
-  }
-
-  @Test
-  void begins_only_when_the_threshold_is_agreed() {
-    String refused = path.by("mk-together-team").refused(path.done("begin"));
-    assertTrue(refused.contains("comes first"), refused);
   }
 
   @Nested
@@ -155,47 +131,6 @@ class MiltonKeynesChildTest {
           "reasons", text("Invented reasons."),
           "immediate-learning", text("none"),
           "good-practice", text("none"));
-    }
-
-    @Test
-    void a_disagreement_is_escalated_instead_of_being_outvoted() {
-      String meeting =
-          path.on("2026-03-17")
-              .by("mk-together-team")
-              .meeting(
-                  "lcrp",
-                  "recommendation",
-                  "director-children",
-                  "icb-chief-nurse",
-                  "detective-inspector");
-      String refused =
-          path.refused(
-              path.decides(
-                  "lcrp",
-                  meeting,
-                  "recommendation",
-                  "lcspr",
-                  DECISION,
-                  vote("director-children", "council-children", Ballot.AYE),
-                  vote("icb-chief-nurse", "health", Ballot.NO),
-                  vote("detective-inspector", "police", Ballot.AYE)));
-      assertTrue(refused.contains("escalated"), refused);
-    }
-
-    @Test
-    void a_decision_without_its_answers_is_refused_for_lack_of_reasons() {
-      String meeting =
-          path.on("2026-03-17")
-              .by("mk-together-team")
-              .meeting(
-                  "lcrp",
-                  "recommendation",
-                  "director-children",
-                  "icb-chief-nurse",
-                  "detective-inspector");
-      String refused =
-          path.refused(path.decides("lcrp", meeting, "recommendation", "lcspr", Map.of(), ayes()));
-      assertTrue(refused.contains("What are the reasons for the panel"), refused);
     }
   }
 

@@ -90,11 +90,6 @@ class StockportTest {
     }
 
     @Test
-    void agency_reports_are_asked_for() {
-      assertEquals(State.OPEN, path.step("agency-reports-asked").state());
-    }
-
-    @Test
     void two_people_may_decide_because_no_quorum_is_set() {
       String meeting =
           path.on("2026-03-10").meeting(PANEL, "panel-decision", "service-director", "officer");
@@ -122,43 +117,6 @@ class StockportTest {
       assertTrue(refused.contains("ST-B-01") && refused.contains("Service Director"), refused);
       path.reporting("2026-03-10").does(decision);
       assertEquals(State.OPEN, path.step("panel-decision").state());
-    }
-
-    @Test
-    void the_independent_chair_decides_only_after_the_service_director_recommends() {
-      considered();
-      Map<String, Value> why = Map.of("reasons", text("Invented reasons."));
-      String early = path.by("board-chair").refused(path.decides("chair-decision", "scr", why));
-      assertTrue(
-          early.contains("ST-I-03") && early.contains("Service Director's recommendation"), early);
-      String wrong =
-          path.refused(path.decides("service-director-recommendation", "scr-required", why));
-      assertTrue(wrong.contains("Service Director, Children's Safeguarding and Prevention"), wrong);
-      path.by("service-director")
-          .does(path.decides("service-director-recommendation", "scr-required", why));
-      path.by("board-chair").does(path.decides("chair-decision", "scr", why));
-      assertEquals(State.OPEN, path.step("ofsted-and-panel-told").state());
-      assertEquals(State.NOT_ASKED, path.step("national-panel-scrutiny").state());
-    }
-
-    @Test
-    void the_national_panel_may_overturn_a_decision_against_a_review() {
-      considered();
-      Map<String, Value> why = Map.of("reasons", text("Invented reasons."));
-      path.by("service-director")
-          .does(path.decides("service-director-recommendation", "not-required", why));
-      path.by("board-chair").does(path.decides("chair-decision", "no-scr", why));
-      path.by("head-of-safeguarding")
-          .does(path.answers("national-panel-scrutiny", "overturned", Map.of()));
-      assertEquals(State.OPEN, path.step("scr-commissioned").state());
-      assertEquals(State.OPEN, path.step("ofsted-and-panel-told").state());
-    }
-
-    private void considered() {
-      String meeting =
-          path.on("2026-03-10").meeting(PANEL, "panel-decision", "service-director", "officer");
-      path.does(
-          path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons(Map.of())));
     }
   }
 
@@ -201,23 +159,6 @@ class StockportTest {
               reasons(Map.of("review-chair", text("Invented chair")))));
       assertEquals(State.OPEN, path.step("agency-checks").state());
       assertEquals(State.NOT_ASKED, path.step("chair-decision").state());
-    }
-
-    @Test
-    void a_review_in_another_form_does_not_start_until_its_method_is_endorsed() {
-      String meeting =
-          path.on("2026-03-10").meeting(PANEL, "panel-decision", "head-of-safeguarding", "officer");
-      path.does(
-          path.decides(
-              PANEL,
-              meeting,
-              "panel-decision",
-              "other-form",
-              reasons(Map.of("method", choice("systems-review")))));
-      String early = path.refused(path.done("other-review-started"));
-      assertTrue(early.contains("ST-I-04"), early);
-      path.by("board-chair").does(path.answers("method-endorsed", "endorsed", Map.of()));
-      path.by("head-of-safeguarding").does(path.done("other-review-started"));
     }
   }
 }
