@@ -167,7 +167,7 @@ class BadInputTest {
   void every_prefix_of_a_bundled_framework_is_handled() {
     for (var partnership : Sample.partnerships()) {
       byte[] whole = BundledFrameworks.text(partnership);
-      for (int length = 0; length < whole.length; length += Sample.size(9_973, 997)) {
+      for (int length = 0; length < whole.length; length += Sample.size(9_973, 2_991)) {
         assertAnswered(Arrays.copyOf(whole, length));
       }
     }

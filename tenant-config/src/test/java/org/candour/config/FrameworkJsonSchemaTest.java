@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
@@ -191,7 +192,8 @@ class FrameworkJsonSchemaTest {
   /** Checks for the key as inline code, or with a value in YAML. */
   private static boolean mentions(String markdown, String key) {
     return markdown.contains("`" + key + "`")
-        || Pattern.compile("(?m)(`|^ *|[{,] )" + Pattern.quote(key) + ":").matcher(markdown).find();
+        || markdown.contains("`" + key + ":")
+        || Pattern.compile("(?m)(^ *|[{,] )" + Pattern.quote(key) + ":").matcher(markdown).find();
   }
 
   private static void mutate(MutatedFramework bent, int how) {
@@ -225,6 +227,7 @@ class FrameworkJsonSchemaTest {
    */
   private static Map<String, Set<String>> requestedKeys() {
     Map<String, Set<String>> asked = new TreeMap<>();
+    Map<String, PolicyNode> parts = FrameworkSchema.parts();
     sound()
         .forEach(
             yaml ->
@@ -235,13 +238,13 @@ class FrameworkJsonSchemaTest {
                             (location, keys) ->
                                 asked
                                     .computeIfAbsent(
-                                        part(location.path()), definition -> new TreeSet<>())
+                                        part(location.path(), parts), definition -> new TreeSet<>())
                                     .addAll(keys))));
     return asked;
   }
 
   /** Returns the schema definition that applies at a document path. */
-  private static String part(String path) {
+  private static String part(String path, Map<String, PolicyNode> all) {
     List<PolicyNode> here = FrameworkSchema.applicable(List.of(FrameworkSchema.root()));
     for (String step : path.isEmpty() ? new String[0] : path.replace("[", ".[").split("\\.")) {
       List<PolicyNode> next = new ArrayList<>();
@@ -251,8 +254,8 @@ class FrameworkJsonSchemaTest {
                   .ifPresent(s -> next.addAll(FrameworkSchema.applicable(List.of(s)))));
       here = next;
     }
-    Map<String, PolicyNode> parts = new LinkedHashMap<>(FrameworkSchema.parts());
-    List<PolicyPath> applicable = here.stream().map(PolicyNode::path).toList();
+    Map<String, PolicyNode> parts = new LinkedHashMap<>(all);
+    Set<PolicyPath> applicable = here.stream().map(PolicyNode::path).collect(Collectors.toSet());
     parts.values().removeIf(part -> !applicable.contains(part.path()));
     assertEquals(
         1,

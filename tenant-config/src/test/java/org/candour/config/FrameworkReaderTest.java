@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
@@ -323,17 +325,15 @@ class FrameworkReaderTest {
   /** An error kind that no test triggers could be wrong or unreachable without anyone noticing. */
   @Test
   void every_error_kind_is_triggered_by_a_test() throws IOException {
-    StringBuilder tests = new StringBuilder();
+    Pattern constant = Pattern.compile("\\b[A-Z][A-Z_]+\\b");
+    Set<String> named = new HashSet<>();
     try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
       for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
-        tests.append(Files.readString(file));
+        constant.matcher(Files.readString(file)).results().forEach(word -> named.add(word.group()));
       }
     }
     assertEquals(
-        List.of(),
-        Stream.of(Kind.values())
-            .filter(k -> !Pattern.compile("\\b" + k.name() + "\\b").matcher(tests).find())
-            .toList());
+        List.of(), Stream.of(Kind.values()).filter(k -> !named.contains(k.name())).toList());
   }
 
   @Test

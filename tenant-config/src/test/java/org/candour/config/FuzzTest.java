@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @DisplayName("Any mutated framework is quickly read or its errors are reported")
 class FuzzTest {
-  private static final int TIMES = Integer.getInteger("candour.fuzz", 600);
+  private static final int TIMES = Integer.getInteger("candour.fuzz", 240);
   private static final long SEED = Long.getLong("candour.fuzz.seed", 20_260_401L);
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -41,6 +42,9 @@ class NothingNamedInCodeTest {
   void nowhere_in_the_main_sources_of_any_module() throws IOException {
     Set<String> names = names();
     assertTrue(names.size() > 20, names.toString());
+    Map<String, List<String>> wordsByName =
+        names.stream()
+            .collect(Collectors.toMap(name -> name, name -> List.of(name.split(" ", -1))));
     List<String> found = new ArrayList<>();
     List<Path> files = sources();
     assertTrue(files.size() > 100, "too few sources: " + files.size());
@@ -55,7 +59,7 @@ class NothingNamedInCodeTest {
               name ->
                   !(file.endsWith("ReviewConcepts.java")
                       && name.equals(ReviewConcepts.ALWAYS_HELD)))
-          .filter(name -> words.containsAll(List.of(name.split(" ", -1))))
+          .filter(name -> words.containsAll(wordsByName.get(name)))
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));
     }

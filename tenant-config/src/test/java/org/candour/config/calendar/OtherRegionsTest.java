@@ -14,7 +14,6 @@ import java.util.Locale;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,9 +89,11 @@ class OtherRegionsTest {
   }
 
   private static FrameworkReadResult inRegion(String region) {
-    String kent = new String(BundledFrameworks.text(new PartnershipId("kent")), UTF_8);
+    String text = new String(BundledFrameworks.text(BundledFrameworks.example()), UTF_8);
     return new FrameworkReader()
-        .read(kent.replace("holidays: england-and-wales", "holidays: " + region).getBytes(UTF_8));
+        .read(
+            text.replaceFirst("bank holidays: [a-z-]+", "bank holidays: " + region)
+                .getBytes(UTF_8));
   }
 
   /** The error for an unknown region lists the valid regions. */

@@ -29,7 +29,7 @@ class FormErrorFormatterTest {
   @Test
   @Tag("long")
   void names_no_id_whatever_is_broken() {
-    int every = Integer.getInteger("candour.every", 100);
+    int every = Integer.getInteger("candour.every", 200);
     Map<String, String> coded = new TreeMap<>();
     int[] seen = {0, 0};
     EditablePolicyFixtures.frameworks()

@@ -56,14 +56,14 @@ class BundledUpdatesTest {
 
   @Test
   void keeps_and_reports_the_partnerships_value_where_both_changed_it() {
-    String path = "reviews.child-rapid-review.steps.national-panel.level";
-    PolicyText own = bundled(DUDLEY, 1, new YamlEdit.Put(path, "warn"));
+    String path = "reviews.child-rapid-review.steps.scoping-returned.limits[0].of";
+    PolicyText own = bundled(DUDLEY, 5, new YamlEdit.Put(path, "referral"));
 
-    BundledUpdate update = BundledUpdates.apply(DUDLEY, 1, own);
+    BundledUpdate update = BundledUpdates.apply(DUDLEY, 5, own);
 
-    assertThat(layout(update.merged().text()).value(path)).contains("warn");
+    assertThat(layout(update.merged().text()).value(path)).contains("referral");
     assertThat(update.conflicts())
-        .containsExactly(new PolicyTextService.MergeConflict(path, "warn", "refuse"));
+        .containsExactly(new PolicyTextService.MergeConflict(path, "referral", "the request"));
     assertThat(outdated(update.merged().text(), own.text())).as("offered again").isEmpty();
   }
 
