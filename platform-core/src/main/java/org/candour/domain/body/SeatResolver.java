@@ -46,6 +46,11 @@ public record SeatResolver(Register register, Body body, Appointments appointmen
     return new SeatingResult(offers, whyNot, explain(shownAs, offers, whyNot));
   }
 
+  /** Returns whether {@link #of} would offer a seat, without composing its explanations. */
+  public boolean isSeated(PersonId person, LocalDate day, Facts facts) {
+    return carriedBy(person, day).stream().anyMatch(seat -> seat.exists(facts) == Answer.YES);
+  }
+
   /**
    * Returns the seats that a person's appointments carry on a day, whether or not they exist for a
    * particular case.

@@ -143,8 +143,7 @@ public sealed interface Owner {
       Body definition = in.bodies().get(body);
       return definition != null
           && new SeatResolver(in.register(), definition, in.appointments())
-              .of(person, name, day, in.facts())
-              .seated();
+              .isSeated(person, day, in.facts());
     }
   }
 

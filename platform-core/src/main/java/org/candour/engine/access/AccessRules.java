@@ -3,6 +3,7 @@ package org.candour.engine.access;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -222,7 +223,8 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
       AccessRecord record, List<Involvement> involved, AgencyParties agencies) {
     Map<String, Party> all = new LinkedHashMap<>();
     Stream.concat(
-            agencies.referrers(), involved.stream().flatMap(concern -> parties(concern, agencies)))
+            agencies.referrers(),
+            withoutRepeats(involved).stream().flatMap(concern -> parties(concern, agencies)))
         .forEach(party -> all.putIfAbsent(party.code(), party));
     granted(record).forEach(party -> all.put(party.code(), party));
     if (whole.matter().isPresent()) {
@@ -240,6 +242,24 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
             code ->
                 all.put(code, new Party(code, "Lead contact for the family", Optional.empty())));
     return all.values();
+  }
+
+  /**
+   * A post or body often owns many steps of a review. Each gives the same parties, and only the
+   * first one's reason is shown. An agency's parties depend on the step.
+   */
+  private static List<Involvement> withoutRepeats(List<Involvement> involved) {
+    record Role(Owner owner, String review, boolean onlyGrantsTime) {}
+    Set<Role> seen = new HashSet<>();
+    List<Involvement> first = new ArrayList<>();
+    for (Involvement concern : involved) {
+      boolean onlyGrantsTime = concern.by() == InvolvementKind.MORE_TIME;
+      if (concern.owner() instanceof Owner.OfAgency
+          || seen.add(new Role(concern.owner(), concern.review().review(), onlyGrantsTime))) {
+        first.add(concern);
+      }
+    }
+    return first;
   }
 
   private Stream<Party> parties(Involvement concern, AgencyParties agencies) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
@@ -53,7 +54,7 @@ public record SubjectFields(Framework framework) {
   public Stream<String> own() {
     return Stream.concat(
             all().stream().filter(fact -> !fact.meaning().isShared()),
-            framework.facts().values().stream().filter(this::isDetail))
+            framework.facts().values().stream().filter(isDetail()))
         .map(Field::id);
   }
 
@@ -65,7 +66,7 @@ public record SubjectFields(Framework framework) {
   /** Returns the facts to ask for in a case with reviews of these types. */
   public List<Field> askedBy(List<ReviewType> types) {
     return framework.facts().values().stream()
-        .filter(fact -> !isDetail(fact))
+        .filter(isDetail().negate())
         .filter(
             fact ->
                 isInReferral(fact, types)
@@ -75,15 +76,21 @@ public record SubjectFields(Framework framework) {
   }
 
   private static boolean isInReferral(Field fact, Collection<ReviewType> types) {
-    return types.stream().anyMatch(type -> type.referral().facts().contains(fact.id()));
+    for (ReviewType type : types) {
+      if (type.referral().facts().contains(fact.id())) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  /** Whether the fact is kept with the family member, like their name. */
-  private boolean isDetail(Field fact) {
-    return fact.meaning().identifiesSubject()
-        || FamilyFields.ofSubject().stream()
-            .anyMatch(
-                detail -> FamilyFields.factFor(detail.id(), framework).equals(Optional.of(fact)));
+  /** Tests whether a fact is kept with the family member, like their name. */
+  private Predicate<Field> isDetail() {
+    List<Field> details =
+        FamilyFields.ofSubject().stream()
+            .flatMap(detail -> FamilyFields.factFor(detail.id(), framework).stream())
+            .toList();
+    return fact -> fact.meaning().identifiesSubject() || details.contains(fact);
   }
 
   /** Returns the case's facts with those of the family's further subjects. */

@@ -144,13 +144,10 @@ record PeopleContext(
 
   /** Returns the refusal if the caller may not add or edit people. */
   Optional<Reason> checkMayManagePeople() {
-    boolean appoints =
-        current.posts().keySet().stream()
-            .anyMatch(post -> posts().contains(post) && isAppointingPost(post));
     if (before.founding()) {
       return checkMayBootstrap();
     }
-    if (isBusinessUnit() || appoints || commissionsReviewer()) {
+    if (isBusinessUnit() || holdsAppointingPost() || commissionsReviewer()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -158,9 +155,11 @@ record PeopleContext(
             .withRemedy("Ask the business unit to record it."));
   }
 
-  /** Returns whether the holder of this post may make any appointment. */
-  private boolean isAppointingPost(String post) {
-    return current.appointingPosts().contains(post);
+  /** Returns whether the caller holds a post that may make any appointment. */
+  private boolean holdsAppointingPost() {
+    return posts().stream()
+        .filter(current.posts()::containsKey)
+        .anyMatch(current.appointingPosts()::contains);
   }
 
   /**
