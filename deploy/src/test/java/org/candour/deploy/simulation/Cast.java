@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,26 +11,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.Ids;
+import org.candour.application.people.PartnershipJournal;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Post;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.people.Nomination;
 
 /** The people of a partnership: one for each post and seat, and a contact in each agency. */
 final class Cast {
@@ -43,10 +53,18 @@ final class Cast {
   private final PersonId manager;
   private int appointed;
 
-  private record Role(String agency, Holding holding) {}
+  private record Role(String agency, Holding holding) {
+    Appointment heldBy(PersonId person, LocalDate from) {
+      return new Appointment(person, agency, holding, from, Optional.empty());
+    }
+  }
 
   /** A role to fill, with the agencies that its holder may come from. */
-  private record Opening(String label, List<String> employers, Holding holding) {}
+  private record Opening(String label, List<String> employers, Holding holding) {
+    List<Role> roles() {
+      return employers.stream().map(agency -> new Role(agency, holding)).toList();
+    }
+  }
 
   Cast(Services services, Framework framework) {
     this.services = services;
@@ -64,14 +82,83 @@ final class Cast {
                 InitialAppointment.ofPost(
                     manager, "Manager", roles.get(manager).agency(), first.id())),
             services.clock().today());
-    framework.posts().values().stream()
-        .filter(post -> !post.perReview())
-        .flatMap(this::openings)
-        .forEach(this::fill);
-    framework.bodies().values().stream()
-        .flatMap(constitution -> openings(constitution.body()))
-        .forEach(this::fill);
-    agencies().forEach(this::addContact);
+    fillTogether(
+        Stream.of(
+                framework.posts().values().stream()
+                    .filter(post -> !post.perReview())
+                    .flatMap(this::openings),
+                framework.bodies().values().stream()
+                    .flatMap(constitution -> openings(constitution.body())),
+                agencies().stream().map(Cast::contact))
+            .flatMap(Function.identity())
+            .toList());
+  }
+
+  /** Writes one proposal, because each command on people makes the node read them all again. */
+  private void fillTogether(List<Opening> openings) {
+    LocalDate today = services.clock().today();
+    List<JournalEvent> events = new ArrayList<>();
+    for (Opening opening : openings) {
+      PersonId person = next(opening.label());
+      Role role = firstEligible(person, opening, today);
+      roles.put(person, role);
+      events.add(
+          new PersonEvent.PersonNamed(
+              person,
+              Map.of(
+                  PersonEvent.PersonNamed.NAME,
+                  new Value.Text("Person " + appointed),
+                  PersonEvent.PersonNamed.ADDRESS,
+                  new Value.Text(address(person)))));
+      events.add(
+          new AppointmentEvent.Appointed(
+              Ids.next(services.clock().instant()),
+              person,
+              role.agency(),
+              role.holding(),
+              today,
+              Optional.empty(),
+              declarations()));
+    }
+    // The runner takes only the name of the operation from the command.
+    Attempts.submit(
+        options ->
+            services
+                .casework()
+                .people()
+                .runner()
+                .onPartnership(
+                    manager(),
+                    "people",
+                    appointment(manager, roles.get(manager)),
+                    options,
+                    context -> {
+                      PartnershipJournal people = PartnershipJournal.of(context.request());
+                      return people.append(
+                          people.journal(), context.proposal(events), false, framework);
+                    },
+                    Optional::empty));
+  }
+
+  private Role firstEligible(PersonId person, Opening opening, LocalDate today) {
+    Appointments others =
+        new Appointments(
+            roles.entrySet().stream()
+                .map(held -> held.getValue().heldBy(held.getKey(), today))
+                .toList());
+    return opening.roles().stream()
+        .filter(
+            role ->
+                Engine.validateAppointment(
+                        new Nomination(
+                            framework,
+                            others,
+                            role.heldBy(person, today),
+                            new Facts(declarations()),
+                            Optional.of(Answers.TEXT)))
+                    .isAccepted())
+        .findFirst()
+        .orElseThrow(() -> new Attempts.Refusal("No agency can fill " + opening.label()));
   }
 
   private Stream<Opening> openings(Post post) {
@@ -97,7 +184,11 @@ final class Cast {
   }
 
   PersonId addContact(String agency) {
-    return fill(new Opening(agency, List.of(agency), new WorksFor(agency)));
+    return fill(contact(agency));
+  }
+
+  private static Opening contact(String agency) {
+    return new Opening(agency, List.of(agency), new WorksFor(agency));
   }
 
   /** Appoints a new person, from the first of the agencies that the policy accepts. */
@@ -105,24 +196,28 @@ final class Cast {
     PersonId person = next(opening.label());
     execute(
         new PersonCommand.NamePerson(person, "Person " + appointed, Optional.of(address(person))));
-    List<Role> choices =
-        opening.employers().stream().map(agency -> new Role(agency, opening.holding())).toList();
-    roles.put(person, Attempts.firstAccepted(choices, role -> execute(appointment(person, role))));
+    roles.put(
+        person,
+        Attempts.firstAccepted(opening.roles(), role -> execute(appointment(person, role))));
     return person;
   }
 
-  private AppointmentCommand.Appoint appointment(PersonId person, Role role) {
+  private Map<String, Value> declarations() {
     Map<String, Value> declared = new HashMap<>();
     framework.appointmentQuestions().values().stream()
         .filter(question -> question.kind() == FieldKind.YES_NO)
         .forEach(question -> declared.put(question.id(), new Value.YesNo(false)));
+    return declared;
+  }
+
+  private AppointmentCommand.Appoint appointment(PersonId person, Role role) {
     return new AppointmentCommand.Appoint(
         person,
         role.agency(),
         role.holding(),
         services.clock().today(),
         Optional.empty(),
-        declared);
+        declarations());
   }
 
   private PersonId next(String label) {
