@@ -33,10 +33,15 @@ record CaseState(String reference, CaseFile file, Assessment assessment, List<Ta
                   reference,
                   opened.caseFile(),
                   opened.assessment(),
-                  new CaseTasks(opened.caseFile(), opened.assessment())
-                      .all().stream()
-                          .map(task -> world.dice().isThorough() ? unqueued(task) : task)
-                          .toList());
+                  request
+                      .data()
+                      .cases()
+                      .load(opened.row(), request.now())
+                      .derived()
+                      .tasks()
+                      .stream()
+                      .map(task -> world.dice().isThorough() ? unqueued(task) : task)
+                      .toList());
             })
         .orElseThrow();
   }

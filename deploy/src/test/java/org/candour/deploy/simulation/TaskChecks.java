@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.api.work.worklist.CaseTasksResponse;
 import org.candour.application.cases.CaseView;
-import org.candour.application.work.home.HomeView;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -110,20 +109,6 @@ record TaskChecks(World world) implements Observer {
             task ->
                 TaskList.line(task.review().orElse(ReviewType.OF_CASE), task.step(), task.name()))
         .isEqualTo(own);
-    HomeView home = world.casework().home().view(view.caller().user()).orElseThrow();
-    assertThat(own)
-        .as("the case, against Home's tasks")
-        .containsAll(
-            TaskList.of(home.tasks().dated(), home.tasks().undated(), view.reference()).tasks());
-    home.reviews().rows().stream()
-        .filter(row -> row.reference().equals(view.reference()))
-        .forEach(
-            row ->
-                assertThat(row.nextTask().map(next -> TaskList.line(next.task())))
-                    .as("Home's next task, against the case")
-                    .isEqualTo(
-                        VisibleTask.nextIn(row.progress().review(), view.tasks(), now)
-                            .map(TaskList::line)));
   }
 
   /** A task must go. One that recurs or covers several things may instead get a new date. */

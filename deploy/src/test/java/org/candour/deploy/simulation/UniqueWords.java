@@ -11,7 +11,7 @@ final class UniqueWords {
   private static final Pattern WORD = Pattern.compile("Zq[a-z]{4}x");
 
   /** An export's signatures and salts are random letters, which now and then spell a word. */
-  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{22,}");
+  private static final int SHORTEST_BASE64 = 22;
 
   private int issued;
 
@@ -24,9 +24,26 @@ final class UniqueWords {
   }
 
   static SortedSet<String> in(String text) {
-    return WORD.matcher(BASE64.matcher(text).replaceAll(" "))
+    return WORD.matcher(text)
         .results()
+        .filter(word -> !isInBase64(text, word))
         .map(MatchResult::group)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static boolean isInBase64(String text, MatchResult word) {
+    int start = word.start();
+    int end = word.end();
+    while (start > 0 && isBase64(text.charAt(start - 1))) {
+      start--;
+    }
+    while (end < text.length() && isBase64(text.charAt(end))) {
+      end++;
+    }
+    return end - start >= SHORTEST_BASE64;
+  }
+
+  private static boolean isBase64(char c) {
+    return (c < 128 && Character.isLetterOrDigit(c)) || c == '+' || c == '/';
   }
 }
