@@ -110,7 +110,7 @@ class RemovalInvariantTest {
     int count = TestScope.WHOLE ? played.items().size() : 1;
     for (int index = 0; index < count; index++) {
       if (index > 0) {
-        begin();
+        beginAgain();
       }
       StoredData.Item item = played.items().get(index);
       compare(item.label(), () -> played.erase(item.id()));
@@ -154,6 +154,25 @@ class RemovalInvariantTest {
   }
 
   private void begin() {
+    refer();
+    seen = read();
+    assertThat(seen)
+        .contains(
+            played.guest + " history " + played.informant,
+            played.askedAgency + " family " + played.sister);
+    compare("restriction", played::restrict);
+    quote();
+  }
+
+  /** Each case is like the first, so what its restriction changes is not compared again. */
+  private void beginAgain() {
+    refer();
+    world.services().packGenerator().run("node", true); // so that it predates the restriction
+    played.restrict();
+    quote();
+  }
+
+  private void refer() {
     played = new ProtectedCase(world, WORDS);
     if (TestScope.WHOLE) {
       assertThat(
@@ -165,12 +184,9 @@ class RemovalInvariantTest {
                       new PackTarget.OfReview(played.reference, "review-1")))
           .isInstanceOf(Outcome.Done.class);
     }
-    seen = read();
-    assertThat(seen)
-        .contains(
-            played.guest + " history " + played.informant,
-            played.askedAgency + " family " + played.sister);
-    compare("restriction", played::restrict);
+  }
+
+  private void quote() {
     played.quoteInNote();
     played.warnAndQuote();
     played.addRelative(WORDS.next(), "sister", "Flat B, 3 " + played.refuge + " Ln.", Map.of());
