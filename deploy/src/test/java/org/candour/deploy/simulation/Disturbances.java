@@ -399,10 +399,8 @@ final class Disturbances {
     return LondonTime.endOf(world.clock().today());
   }
 
-  /** Compares the lists just before an instant and at it, with no write between. */
   private boolean cross(Instant instant, String what) {
-    run.compareAt(instant.minusMillis(1), "Just before " + what);
-    run.compareAt(instant, "At " + what);
+    run.compareAcross(instant, what);
     return true;
   }
 }

@@ -27,8 +27,11 @@ final class ListAccessRun {
   private static final int MOST_ROUNDS = 200;
   private static final int WRITES_PER_PREVIOUS_RELEASE_WRITE = 3;
 
-  /** How many groups are compared at a step that should have changed nothing for them. */
+  /** How many groups are compared after a disturbance that should have changed nothing for them. */
   private static final int UNCHANGED_GROUPS = 3;
+
+  /** The same after an ordinary act, or when the case is as it was at the last comparison. */
+  private static final int UNDISTURBED_GROUPS = 1;
 
   /** Each comparison tries the next of these. */
   private static final List<ProgressFilter> FILTERS =
@@ -120,6 +123,7 @@ final class ListAccessRun {
     int faults = simulation.faults().size();
     write(
         "An act",
+        UNDISTURBED_GROUPS,
         () -> {
           simulation.playOneAct();
           log.addAll(simulation.log().subList(before, simulation.log().size()));
@@ -132,13 +136,17 @@ final class ListAccessRun {
 
   /** Makes a write, now and then on a node of the previous release, and compares the lists. */
   void write(String what, Runnable write) {
+    write(what, UNCHANGED_GROUPS, write);
+  }
+
+  private void write(String what, int unchangedGroups, Runnable write) {
     if (world.dice().oneIn(WRITES_PER_PREVIOUS_RELEASE_WRITE)) {
       previousRelease.write(write);
       seen.add(Seen.PREVIOUS_RELEASE_WRITE);
-      compare(what + ", on the previous release");
+      compareAt(world.clock().instant(), what + ", on the previous release", unchangedGroups);
     } else {
       write.run();
-      compare(what);
+      compareAt(world.clock().instant(), what, unchangedGroups);
     }
   }
 
@@ -155,16 +163,22 @@ final class ListAccessRun {
   }
 
   void compare(String after) {
-    compareAt(world.clock().instant(), after);
+    compareAt(world.clock().instant(), after, UNCHANGED_GROUPS);
   }
 
-  void compareAt(Instant instant, String after) {
+  /** Compares the lists just before an instant and at it, with no write between. */
+  void compareAcross(Instant instant, String what) {
+    compareAt(instant.minusMillis(1), "Just before " + what, UNDISTURBED_GROUPS);
+    compareAt(instant, "At " + what, UNCHANGED_GROUPS);
+  }
+
+  private void compareAt(Instant instant, String after, int unchangedGroups) {
     log.add(instant + " " + after);
     people.addAll(world.cast().everyone());
-    world.clock().standStillAt(instant, this::compareSample);
+    world.clock().standStillAt(instant, () -> compareSample(unchangedGroups));
   }
 
-  private void compareSample() {
+  private void compareSample(int unchangedGroups) {
     List<CaseState> states =
         references.stream()
             .map(reference -> CaseState.read(world, reference).reassessed(world.clock().instant()))
@@ -183,7 +197,7 @@ final class ListAccessRun {
       // one person stands for all who should see the same
       if (isNew
           ? changed.add(outline)
-          : unchanged.size() < UNCHANGED_GROUPS && unchanged.add(outline)) {
+          : unchanged.size() < unchangedGroups && unchanged.add(outline)) {
         compare(person, sights, filter);
       }
     }
