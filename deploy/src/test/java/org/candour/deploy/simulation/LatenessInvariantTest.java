@@ -23,13 +23,12 @@ import org.junit.jupiter.api.TestFactory;
 @DisplayName("Late work")
 class LatenessInvariantTest {
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
-  private static final String POLICY =
-      System.getProperty("candour.simulation.policy", TestScope.WHOLE ? "" : "children");
 
   @TestFactory
   Stream<DynamicTest> is_named_everywhere_until_it_is_done_or_closed() {
-    return Policy.all().stream()
-        .filter(policy -> POLICY.isEmpty() || List.of(POLICY.split(",")).contains(policy.id()))
+    return Policy.namedOr(
+            TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("children", true)))
+        .stream()
         .map(
             policy ->
                 DynamicTest.dynamicTest(

@@ -106,7 +106,7 @@ class ListAccessTest {
     policies.put("blind-and-declared", services -> openBlind(services, DECLARATION));
     if (TestScope.WHOLE || !POLICY.isEmpty()) {
       policies.put("blind", services -> openBlind(services, ""));
-      Policy.all().forEach(policy -> policies.put(policy.id(), policy::open));
+      Policy.namedOr(Policy.distinct()).forEach(policy -> policies.put(policy.id(), policy::open));
     }
     policies.keySet().removeIf(id -> !POLICY.isEmpty() && !List.of(POLICY.split(",")).contains(id));
     return policies;

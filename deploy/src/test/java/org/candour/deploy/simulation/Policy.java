@@ -16,17 +16,38 @@ import org.candour.proof.ByteString;
 record Policy(String id, boolean template) {
   private static final LocalDate EARLIEST_START = LocalDate.of(2026, 6, 10);
 
-  static List<Policy> all() {
-    Stream<String> templates =
-        TestScope.WHOLE
-            ? Stream.of("children", "children-and-adults", "adults")
-            : Stream.of("children", "children-and-adults");
+  private static final String NAMED = System.getProperty("candour.simulation.policy", "");
+
+  /** Templates that are cut from the full one, whose review types they repeat. */
+  private static final List<Policy> PARTIAL =
+      List.of(new Policy("children", true), new Policy("adults", true));
+
+  /** Returns the bundled frameworks and the full template. */
+  static List<Policy> distinct() {
     return Stream.concat(
             InstallationFixture.TEXTS.bundled().keySet().stream()
                 .sorted()
                 .map(id -> new Policy(id, false)),
-            templates.map(id -> new Policy(id, true)))
+            Stream.of(new Policy("children-and-adults", true)))
         .toList();
+  }
+
+  /** In the whole suite, adds the partial templates to the distinct policies. */
+  static List<Policy> all() {
+    return TestScope.WHOLE ? withPartial() : distinct();
+  }
+
+  private static List<Policy> withPartial() {
+    return Stream.concat(distinct().stream(), PARTIAL.stream()).toList();
+  }
+
+  /** Returns the policies that {@code candour.simulation.policy} names, or else the usual ones. */
+  static List<Policy> namedOr(List<Policy> usual) {
+    return NAMED.isEmpty()
+        ? usual
+        : withPartial().stream()
+            .filter(policy -> List.of(NAMED.split(",")).contains(policy.id()))
+            .toList();
   }
 
   PartnershipId partnership() {

@@ -48,7 +48,7 @@ class RouteInvariantTest {
   private TenantUser manager;
 
   static List<Policy> policies() {
-    return TestScope.WHOLE ? Policy.all() : List.of(new Policy("mk-together", false));
+    return TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("mk-together", false));
   }
 
   @ParameterizedTest

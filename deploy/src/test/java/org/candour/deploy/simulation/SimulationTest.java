@@ -24,7 +24,6 @@ class SimulationTest {
   private static final int MOST_PRINTED = 20;
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
   private static final int SEEDS = Integer.getInteger("candour.simulation.seeds", 1);
-  private static final String POLICY = System.getProperty("candour.simulation.policy", "");
 
   /** The cases of each review type; 0 for the short run, which has one case in each policy. */
   private static final int CASES =
@@ -32,7 +31,8 @@ class SimulationTest {
 
   @TestFactory
   Stream<DynamicTest> in_each_policy() {
-    return inEachPolicy(
+    return inEach(
+        Policy.all(),
         (policy, seed) ->
             play(
                 policy,
@@ -56,7 +56,8 @@ class SimulationTest {
   @Tag("long")
   @Tag("under-way")
   Stream<DynamicTest> that_was_added_while_under_way() {
-    return inEachPolicy(
+    return inEach(
+        Policy.distinct(),
         (policy, seed) ->
             play(
                 policy,
@@ -64,7 +65,7 @@ class SimulationTest {
                 "-under-way",
                 TaskChecks::new,
                 (world, simulation, figures) -> {
-                  bringIn(simulation, world.reviewTypes());
+                  bringIn(simulation, world.reviewTypes(), seed);
                   figures.checkCounting();
                 }));
   }
@@ -73,7 +74,8 @@ class SimulationTest {
   @Tag("long")
   @Tag("two-years")
   Stream<DynamicTest> and_the_figures_agree_for_two_years() {
-    return inEachPolicy(
+    return inEach(
+        Policy.distinct(),
         (policy, seed) ->
             play(
                 policy,
@@ -87,25 +89,22 @@ class SimulationTest {
     void play(Policy policy, long seed) throws Exception;
   }
 
-  private static Stream<DynamicTest> inEachPolicy(Run run) {
+  private static Stream<DynamicTest> inEach(List<Policy> policies, Run run) {
     return LongStream.range(SEED, SEED + SEEDS)
         .boxed()
         .flatMap(
             seed ->
-                Policy.all().stream()
-                    .filter(
-                        policy ->
-                            POLICY.isEmpty() || List.of(POLICY.split(",")).contains(policy.id()))
+                Policy.namedOr(policies).stream()
                     .map(
                         policy ->
                             DynamicTest.dynamicTest(
                                 policy.id() + ", seed " + seed, () -> run.play(policy, seed))));
   }
 
-  private static void bringIn(Simulation simulation, List<ReviewType> types) {
-    for (ReviewType type : types) {
-      simulation.bringIn(type, 0.25);
-      simulation.bringIn(type, 0.65);
+  /** The types take turns to arrive early and late in their steps. The next seed swaps them. */
+  private static void bringIn(Simulation simulation, List<ReviewType> types, long seed) {
+    for (int turn = 0; turn < types.size(); turn++) {
+      simulation.bringIn(types.get(turn), (seed + turn) % 2 == 0 ? 0.25 : 0.65);
     }
     simulation.finish();
   }

@@ -29,13 +29,12 @@ import org.junit.jupiter.api.TestFactory;
 @DisplayName("A policy's ids, names, captions and order of independent steps")
 class WordingInvariantTest {
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
-  private static final String POLICY =
-      System.getProperty("candour.simulation.policy", TestScope.WHOLE ? "" : "stockport");
 
   @TestFactory
   Stream<DynamicTest> change_no_verdict_date_task_reader_name_match_or_figure() {
-    return Policy.all().stream()
-        .filter(policy -> POLICY.isEmpty() || List.of(POLICY.split(",")).contains(policy.id()))
+    return Policy.namedOr(
+            TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("stockport", false)))
+        .stream()
         .map(
             policy ->
                 DynamicTest.dynamicTest(policy.id() + ", seed " + SEED, () -> compare(policy)));
