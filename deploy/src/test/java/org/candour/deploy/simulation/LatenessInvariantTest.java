@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Lets time pass in a partnership that neglects its work, and tries each way of hiding that. */
 @Tag("simulation")
+@Tag("invariant")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("Late work")

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * document.
  */
 @Tag("simulation")
+@Tag("invariant")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("No reader sees a new word")

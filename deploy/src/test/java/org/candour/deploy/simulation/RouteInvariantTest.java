@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sends one {@link RoutedReferral} by each route, and compares with a signed-in referral. */
 @Tag("simulation")
+@Tag("invariant")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("However a referral arrives")

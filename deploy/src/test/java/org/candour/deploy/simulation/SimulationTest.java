@@ -54,7 +54,6 @@ class SimulationTest {
 
   @TestFactory
   @Tag("long")
-  @Tag("under-way")
   Stream<DynamicTest> that_was_added_while_under_way() {
     return inEach(
         Policy.distinct(),

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Refers the same people in different orders, and compares what the business manager can read. */
 @Tag("simulation")
+@Tag("invariant")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("The order in which a case's subjects are entered")

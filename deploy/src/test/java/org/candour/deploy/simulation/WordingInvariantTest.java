@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  * their list offers the one that the policy gives first.
  */
 @Tag("simulation")
+@Tag("invariant")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("A policy's ids, names, captions and order of independent steps")
