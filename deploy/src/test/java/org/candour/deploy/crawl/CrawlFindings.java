@@ -31,8 +31,11 @@ final class CrawlFindings {
 
   /** Retries a rate-limited request, because that response says nothing about isolation. */
   private static CrawlResponse sendWithRetry(CrawlUser user, CrawlRequest ask) {
-    return Polling.until(
-        "the rate limit allows it", () -> user.send(ask), answer -> answer.status() != TOO_OFTEN);
+    CrawlResponse first = user.send(ask);
+    return first.status() != TOO_OFTEN
+        ? first
+        : Polling.until(
+            "the rate limit allows it", () -> user.send(ask), next -> next.status() != TOO_OFTEN);
   }
 
   void add(String what, CrawlUser user, CrawlRequest ask, String answer) {

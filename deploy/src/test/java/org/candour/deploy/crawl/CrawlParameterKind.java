@@ -2,6 +2,7 @@ package org.candour.deploy.crawl;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Classifies a request parameter by what its value identifies. */
 enum CrawlParameterKind {
@@ -59,6 +60,11 @@ enum CrawlParameterKind {
           Map.entry("option", OF_FRAMEWORK),
           Map.entry("declarations", OF_FRAMEWORK),
           Map.entry("duty", OF_FRAMEWORK));
+
+  /** Returns the names of every kind but {@link #COMMON}. */
+  static Set<String> tenantNames() {
+    return BY_NAME.keySet();
+  }
 
   static CrawlParameterKind of(String name) {
     return BY_NAME.getOrDefault(name, COMMON);

@@ -81,6 +81,11 @@ record CrawlResponse(int status, String head, String body) {
     return new CrawlResponse(answer.statusCode(), head.toString(), answer.body());
   }
 
+  /** Whether the two differ in nothing but timestamps and freshly generated form keys. */
+  boolean isLike(CrawlResponse other) {
+    return equals(other) || normalised().equals(other.normalised());
+  }
+
   /** Returns the response without its timestamps and freshly generated form keys. */
   CrawlResponse normalised() {
     String text =

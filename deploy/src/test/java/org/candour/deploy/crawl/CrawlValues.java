@@ -31,8 +31,9 @@ record CrawlValues(Map<String, String> byName) {
 
   /** Returns the value with the most specific matching scope. */
   String of(String where, String name) {
+    String ending = ":" + name;
     return byName.keySet().stream()
-        .filter(key -> key.endsWith(":" + name) && where.contains(scopeOf(key)))
+        .filter(key -> key.endsWith(ending) && where.contains(scopeOf(key)))
         .max(Comparator.comparing(String::length))
         .or(() -> Optional.of(name))
         .map(byName::get)
@@ -54,7 +55,8 @@ record CrawlValues(Map<String, String> byName) {
   /** Returns a copy with another value for this name, in every scope. */
   CrawlValues with(String name, String value) {
     Map<String, String> all = new HashMap<>(byName);
-    all.keySet().removeIf(k -> k.endsWith(":" + name));
+    String ending = ":" + name;
+    all.keySet().removeIf(key -> key.endsWith(ending));
     all.put(name, value);
     return new CrawlValues(all);
   }

@@ -1,6 +1,7 @@
 package org.candour.deploy.crawl;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,7 @@ final class CrossTenantCrawl {
   private final class NotFoundBaseline {
     private final CrawlResponse ofInterface;
     private final CrawlResponse ofPages;
+    private final Map<CrawlRequest, CrawlResponse> ofForms = new HashMap<>();
     private final boolean signedIn;
 
     NotFoundBaseline(CrawlUser user) {
@@ -109,10 +111,9 @@ final class CrossTenantCrawl {
                   + "/cases/"
                   + CrawlParameterKind.OWN.madeUp("XX-2026-0001")
                   + (ask.type().startsWith("multipart/") ? "/files" : "/conflict");
-      return findings.send(
-          user,
+      return ofForms.computeIfAbsent(
           new CrawlRequest("nothing", "POST", nowhere, ask.type(), ask.body(), ask.headers()),
-          hidden);
+          form -> findings.send(user, form, hidden));
     }
 
     void expectNotFound(CrawlUser user, CrawlRequest ask, CrawlResponse answer) {
@@ -123,11 +124,14 @@ final class CrossTenantCrawl {
               && answer.head().contains("location=")
               && (answer.head().contains("/sign-in") || leadsToPublicForm(ask, answer))
               && answer.body().isEmpty();
+      if (atTheDoor) {
+        return;
+      }
       CrawlResponse nothing =
           ask.isApiRequest()
               ? ofInterface
               : ask.method().equals("POST") ? sent(user, ask) : ofPages;
-      if (!atTheDoor && !answer.normalised().equals(nothing.normalised())) {
+      if (!answer.isLike(nothing)) {
         findings.add("NOT AS WHAT IS NOT THERE", user, ask, answer.diff(nothing));
       }
     }
@@ -192,7 +196,7 @@ final class CrossTenantCrawl {
       }
     }
     CrawlResponse known = findings.send(user, asked.with(never, other.values(), Set.of()), hidden);
-    if (!expected.normalised().equals(known.normalised())) {
+    if (!expected.isLike(known)) {
       findings.add("NOT AS WHAT NEVER WAS", user, sent, expected.diff(known));
     }
   }
@@ -226,7 +230,7 @@ final class CrossTenantCrawl {
     CrawlResponse known = findings.send(user, pair.controlRequest(), hidden);
     CrawlResponse blank = withoutEcho(told, pair.name(), pair.word());
     CrawlResponse expected = withoutEcho(known, pair.name(), pair.madeUp());
-    return blank.normalised().equals(expected.normalised()) ? "" : blank.diff(expected);
+    return blank.isLike(expected) ? "" : blank.diff(expected);
   }
 
   /**

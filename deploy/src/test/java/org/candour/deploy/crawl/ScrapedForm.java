@@ -159,11 +159,8 @@ record ScrapedForm(
     return fields.stream()
         .filter(
             f ->
-                from.byName().entrySet().stream()
-                    .anyMatch(
-                        field ->
-                            CrawlParameterKind.of(field.getKey()) != CrawlParameterKind.COMMON
-                                && field.getValue().equals(f.getValue())))
+                CrawlParameterKind.tenantNames().stream()
+                    .anyMatch(name -> f.getValue().equals(from.byName().get(name))))
         .count();
   }
 
@@ -237,12 +234,11 @@ record ScrapedForm(
    * same names.
    */
   private String substitute(String text, CrawlValues values) {
-    for (String name : from.byName().keySet()) {
+    for (String name : CrawlParameterKind.tenantNames()) {
       String own = from.byName().get(name);
       boolean names =
           CrawlParameterKind.of(name) == CrawlParameterKind.PERSON && text.endsWith("-" + own);
-      if (CrawlParameterKind.of(name) != CrawlParameterKind.COMMON
-          && values.byName().containsKey(name)) {
+      if (own != null && values.byName().containsKey(name)) {
         if (text.equals(own)) {
           return values.byName().get(name);
         }
@@ -256,8 +252,8 @@ record ScrapedForm(
 
   /** A prefilled text must not store one tenant's marker word in another tenant's records. */
   private String withoutForeignMarker(String text, CrawlValues values) {
-    return from.of("", "partnership").equals(values.of("", "partnership"))
+    return from.byName().get("partnership").equals(values.byName().get("partnership"))
         ? text
-        : text.replace(from.of("", "mark"), "word");
+        : text.replace(from.byName().get("mark"), "word");
   }
 }
