@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.deploy.crawl.EarlierReads.Read;
 import org.candour.deploy.launch.Polling;
 
 /** Reads one case through every channel, in each of its roles. */
@@ -34,6 +36,7 @@ final class CanaryCrawl {
   private final Set<String> answered;
   private final List<String> problems = Collections.synchronizedList(new ArrayList<>());
   private final Set<Role> havePosted = ConcurrentHashMap.newKeySet();
+  private final Map<Read, Boolean> outcomes = new ConcurrentHashMap<>();
   private final Set<String> answeredPosts = ConcurrentHashMap.newKeySet();
 
   /**
@@ -47,15 +50,22 @@ final class CanaryCrawl {
     this.answered = answered;
   }
 
-  /** Crawls, and returns every difference from the table. */
-  List<String> run(Set<Role> roles, Function<Role, List<CrawlEndpoint>> routes) {
+  /**
+   * Crawls, and returns every difference from the table.
+   *
+   * @param chosen whether a role reads a route. It reads the others only to find a word it needs
+   */
+  List<String> run(
+      Set<Role> roles, List<CrawlEndpoint> routes, BiPredicate<Role, CrawlEndpoint> chosen) {
     problems.addAll(subject.setupFailures());
     // One reader keeps only one core busy.
     ExecutorService readers = Executors.newFixedThreadPool(subject.isSandbox() ? 1 : 2);
     try {
       CompletableFuture.allOf(
               roles.stream()
-                  .map(role -> CompletableFuture.runAsync(() -> readAs(role, routes), readers))
+                  .map(
+                      role ->
+                          CompletableFuture.runAsync(() -> readAs(role, routes, chosen), readers))
                   .toArray(CompletableFuture<?>[]::new))
           .join();
     } finally {
@@ -66,13 +76,24 @@ final class CanaryCrawl {
     return problems.stream().distinct().toList();
   }
 
-  private void readAs(Role role, Function<Role, List<CrawlEndpoint>> routes) {
+  private void readAs(
+      Role role, List<CrawlEndpoint> routes, BiPredicate<Role, CrawlEndpoint> chosen) {
     if (role == Role.VISITOR) {
       readPublicPage();
-    } else {
-      readByPosting(role);
-      routes.apply(role).forEach(route -> read(role, route));
+      return;
     }
+    readByPosting(role);
+    routes.stream().filter(route -> chosen.test(role, route)).forEach(route -> read(role, route));
+    for (CrawlEndpoint route : routes) {
+      if (!chosen.test(role, route) && !subject.disclosures().hasAllItNeeds(role)) {
+        read(role, route);
+      }
+    }
+  }
+
+  /** Returns whether each route answered each role that requested it during the crawl. */
+  Map<Read, Boolean> outcomes() {
+    return outcomes;
   }
 
   /**
@@ -97,9 +118,13 @@ final class CanaryCrawl {
   /** Requests each route that has not answered yet, in one role after another until it does. */
   void findReaders(List<CrawlEndpoint> routes) {
     for (Role role : subject.roles()) {
-      routes.stream()
-          .filter(route -> !answered.contains(route.what()) && role != Role.VISITOR)
-          .forEach(route -> read(role, route));
+      for (CrawlEndpoint route : routes) {
+        for (String url : urlsOf(route)) {
+          if (role != Role.VISITOR && !answered.contains(route.what())) {
+            read(role, route, url);
+          }
+        }
+      }
     }
   }
 
@@ -113,14 +138,19 @@ final class CanaryCrawl {
 
   private void read(Role role, CrawlEndpoint route) {
     for (String url : urlsOf(route)) {
-      CrawlResponse response = send(role, get(route.what(), url));
-      if (response.isSuccessful()) {
-        answered.add(route.what());
-        checkTitle(url, response);
-      } else if (response.status() >= 500 || response.status() == 429) {
-        problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
-      }
+      outcomes.merge(new Read(role, route.what()), read(role, route, url), Boolean::logicalOr);
     }
+  }
+
+  private boolean read(Role role, CrawlEndpoint route, String url) {
+    CrawlResponse response = send(role, get(route.what(), url));
+    if (response.isSuccessful()) {
+      answered.add(route.what());
+      checkTitle(url, response);
+    } else if (response.status() >= 500 || response.status() == 429) {
+      problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
+    }
+    return response.isSuccessful();
   }
 
   private List<String> urlsOf(CrawlEndpoint route) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.candour.deploy.crawl.EarlierReads.Read;
 import org.candour.deploy.http.RouteSnapshots;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
@@ -45,7 +46,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code deploy/test} plays one scenario, in which an asked agency reads every route and five
  * other roles the main channels. {@code deploy/test whole} plays them all, or those whose names
- * match {@code -Dcandour.scenarios}.
+ * match {@code -Dcandour.scenarios}. There every role reads every route, except where {@link
+ * EarlierReads} shows that this would only repeat an earlier scenario.
  *
  * <p>The checks across scenarios store any scenario that has not been played, so each test can run
  * alone. They come last because they then have least to do and most to check.
@@ -60,6 +62,18 @@ class ConfidentialityIT {
       EnumSet.of(
           Role.UNIT, Role.DECIDER, Role.CONFLICTED, Role.REFERRER, Role.RESPONDENT, Role.VISITOR);
 
+  /** Roles that stand differently in these scenarios, so that no earlier read speaks for them. */
+  private static final Map<String, Set<Role>> DIFFERENT_ACCESS =
+      Map.of(
+          "auditOfCaseFiles", Set.of(Role.RESPONDENT, Role.DRAFTER, Role.MATTER_READER),
+          "selfAssessment", Set.of(Role.RESPONDENT, Role.DRAFTER),
+          "published", Set.of(Role.DECIDER),
+          "underWay", Set.of(Role.NOT_INVOLVED),
+          "kentBeforeThePanel", Set.of(Role.RESPONDENT, Role.DRAFTER),
+          "handover", Set.of(Role.MATTER_READER, Role.CONFLICTED),
+          "schools", Set.of(Role.REFERRER, Role.RESPONDENT, Role.DRAFTER, Role.OUTSIDER));
+
+  private final EarlierReads earlier = new EarlierReads();
   private final Map<String, Supplier<CanaryCase>> scenarios = new LinkedHashMap<>();
   private final Map<String, CanaryCase> stored = new LinkedHashMap<>();
   private final Map<CanaryCase, CanaryCrawl> crawls = new HashMap<>();
@@ -147,17 +161,25 @@ class ConfidentialityIT {
   @MethodSource("chosenScenarios")
   void each_role_reads_what_the_table_says_and_nothing_else(String scenario) {
     CanaryCase subject = store(scenario);
-    Set<Role> thorough = TestScope.WHOLE ? subject.roles() : Set.of(Role.RESPONDENT);
-    List<CrawlEndpoint> main = routes.stream().filter(CanaryRoutes::isMainChannel).toList();
-    List<CrawlEndpoint> all = subject.ids("draft").isEmpty() ? routesAboutCases() : routes;
+    CanaryCrawl crawl = crawlOf(subject);
 
     List<String> differences =
-        crawlOf(subject)
-            .run(
-                TestScope.WHOLE ? subject.roles() : MAIN_ROLES,
-                role -> thorough.contains(role) ? all : main);
+        crawl.run(
+            TestScope.WHOLE ? subject.roles() : MAIN_ROLES,
+            subject.ids("draft").isEmpty() ? routesAboutCases() : routes,
+            (role, route) -> CanaryRoutes.isMainChannel(route) || alsoReads(scenario, role, route));
+    earlier.add(crawl.outcomes(), subject.disclosures());
 
     assertThat(String.join("\n", differences)).as(scenario).isEmpty();
+  }
+
+  private boolean alsoReads(String scenario, Role role, CrawlEndpoint route) {
+    if (!TestScope.WHOLE) {
+      return role == Role.RESPONDENT;
+    }
+    Set<Canary> hidden = stored.get(scenario).disclosures().hiddenFrom(role);
+    return DIFFERENT_ACCESS.getOrDefault(scenario, Set.of()).contains(role)
+        || !earlier.covers(new Read(role, route.what()), hidden);
   }
 
   private List<CrawlEndpoint> routesAboutCases() {

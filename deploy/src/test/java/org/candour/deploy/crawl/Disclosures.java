@@ -102,6 +102,19 @@ final class Disclosures {
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Canary.class)));
   }
 
+  /** The stored canaries that a role must not read. */
+  Set<Canary> hiddenFrom(Role role) {
+    Set<Canary> hidden = storedCanaries();
+    hidden.removeIf(canary -> isPermitted(canary, role));
+    return hidden;
+  }
+
+  /** Whether a role has received every word that it needs. */
+  synchronized boolean hasAllItNeeds(Role role) {
+    return stored.values().stream()
+        .noneMatch(marker -> isRequired(marker.canary(), role) && routes(role, marker).isEmpty());
+  }
+
   /** The canaries of this case that occur in a text. */
   List<Canary> canariesIn(String text) {
     return markersIn(text).stream().map(Marker::canary).toList();
