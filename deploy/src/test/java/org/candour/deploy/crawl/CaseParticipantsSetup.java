@@ -2,6 +2,8 @@ package org.candour.deploy.crawl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -231,13 +233,16 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
                 audits + "/" + audit + "/entries",
                 "{'do': 'take-sample', 'from': '2020-01-01', 'to': '2099-12-31', 'size': 50, 'seed': '1'}");
       }
-      for (JsonNode sampled : begun.at("/work/cases").findParents("reference")) {
+      List<JsonNode> cases = new ArrayList<>(begun.at("/work/cases").findParents("reference"));
+      Collections.reverse(cases);
+      for (JsonNode sampled : cases) {
         JsonNode sheet =
             TenantTestData.get(
                 scrutineer, audits + "/" + audit + "/worksheets/" + sampled.path("position"));
         if (!sheet.path("files").isEmpty()) {
           position = sampled.path("position").asInt();
           file = sheet.at("/files/0/file").asText();
+          break;
         }
       }
     }

@@ -84,6 +84,8 @@ class IsolationIT {
   private final SharedCookieJar browser = new SharedCookieJar();
   private final Map<String, CrawlUser> signedIn = new HashMap<>();
   private final Map<String, CrawlUser> tooLate = new HashMap<>();
+  private final Map<DemoSignInClient.Person, CrawlUser> apiUsers = new HashMap<>();
+  private final Map<String, Map<String, String>> shared = new HashMap<>();
 
   @BeforeAll
   void make_something_of_everything_in_both() throws Exception {
@@ -140,45 +142,63 @@ class IsolationIT {
     OwnTenantCrawl each =
         new OwnTenantCrawl(
             operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
-    TenantTestData forApi = made(partnership);
-    TenantTestData forPages = made(partnership);
+    TenantTestData forApi = made(partnership, true);
+    TenantTestData forPages = made(partnership, true);
     List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
     foundNowhere.putAll(each.foundNowhere());
+    shared.clear(); // its writes may have discarded a draft or closed a sandbox
     return routes;
   }
 
   private TenantTestData made(String partnership) {
+    return made(partnership, false);
+  }
+
+  private TenantTestData made(String partnership, boolean sendsReport) {
     TenantTestData.SetupScript story = CrawlSetupScripts.of(partnership);
     Map<String, CrawlUser> asking = new LinkedHashMap<>();
-    for (String person : story.asking()) {
-      DemoSignInClient.Person otherPerson = new DemoSignInClient.Person(partnership, person);
-      asking.put(person, CrawlUser.apiOnly(door, browser, "who asks", otherPerson));
-    }
+    story.asking().forEach(person -> asking.put(person, apiUser(partnership, person)));
     CrawlUser late =
         tooLate.computeIfAbsent(
             partnership,
             otherPartnership ->
                 CrawlUser.withExpiredSession(
                     door, browser, new DemoSignInClient.Person(otherPartnership, story.unit())));
-    CrawlUser unit = signIn("the business unit", partnership, story.unit());
+    CrawlUser unit = unitOf(partnership);
     Optional<CrawlUser> scrutineer =
         Optional.of(story.scrutineer())
             .filter(person -> !person.isEmpty())
-            .map(person -> new DemoSignInClient.Person(partnership, person))
-            .map(person -> CrawlUser.apiOnly(door, browser, "the scrutineer", person));
+            .map(person -> apiUser(partnership, person));
     // Dudley has no scrutineer, and its chair writes that section of the annual report.
     CrawlUser scrutinyAuthor =
-        scrutineer.orElseGet(
-            () ->
-                CrawlUser.apiOnly(
-                    door,
-                    browser,
-                    "the chair",
-                    new DemoSignInClient.Person(partnership, CrawlSetupScripts.DUDLEY_CHAIR)));
+        scrutineer.orElseGet(() -> apiUser(partnership, CrawlSetupScripts.DUDLEY_CHAIR));
     return TenantTestData.create(
-            new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer, scrutinyAuthor), story)
+            new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer, scrutinyAuthor),
+            story,
+            shared.computeIfAbsent(partnership, this::sharedValues),
+            sendsReport)
         .withCurrentEtags()
         .openedBy(operator());
+  }
+
+  /** Kent only stands in for routes about cases, so it names MK Together's drafts, not its own. */
+  private Map<String, String> sharedValues(String partnership) {
+    String drafting = partnership.equals("kent") ? "mk-together" : partnership;
+    Map<String, String> values =
+        new HashMap<>(
+            TenantTestData.laterStages(unitOf(partnership), CrawlSetupScripts.of(partnership)));
+    values.putAll(TenantTestData.policyWork(unitOf(drafting), drafting));
+    return values;
+  }
+
+  private CrawlUser unitOf(String partnership) {
+    return signIn("the business unit", partnership, CrawlSetupScripts.of(partnership).unit());
+  }
+
+  private CrawlUser apiUser(String partnership, String person) {
+    return apiUsers.computeIfAbsent(
+        new DemoSignInClient.Person(partnership, person),
+        who -> CrawlUser.apiOnly(door, browser, person, who));
   }
 
   /** Returns the operator, who has no role in any partnership. */

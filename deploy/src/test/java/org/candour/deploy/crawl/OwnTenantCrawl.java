@@ -75,11 +75,11 @@ final class OwnTenantCrawl {
   List<CrawlEndpoint> fill(
       Tenant home, TenantTestData forApi, TenantTestData forPages, List<Tenant> fallbacks) {
     List<CrawlEndpoint> filled = new ArrayList<>();
-    TenantTestData current = forApi.withCurrentEtags();
     for (CrawlEndpoint asked : discover(home, fallbacks)) {
       try {
-        current = asked.headers().contains("If-Match") ? current.withCurrentEtags() : current;
-        ask(home.with(isPage(asked) ? forPages : current), asked);
+        ask(
+            home.with(isPage(asked) ? forPages : forApi.withCurrentEtags(asked.what()::contains)),
+            asked);
         fallbacks.forEach(fallback -> ask(fallback, asked));
         ask(home, asked); // a form may name a part of the very record that it was shown for
         filled.add(asked);
@@ -125,6 +125,10 @@ final class OwnTenantCrawl {
     all.sort(Comparator.comparing(asked -> !isOfSentMinutes(asked)));
     // once the first user has joined a partnership, the operator can no longer renew its link
     all.sort(Comparator.comparing(asked -> asked.template().matches("(/api)?/join.*")));
+    // these replace the draft with one that has every example, which later forms would then run
+    all.sort(
+        Comparator.comparing(
+            asked -> asked.what().matches("POST .*/policy/draft(/another-review)?")));
     // closing a case leaves nothing to request, so it comes last
     all.sort(
         Comparator.comparing(

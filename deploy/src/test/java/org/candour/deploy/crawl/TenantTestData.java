@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
@@ -73,7 +74,17 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       String returnStep,
       String respondent) {}
 
-  static TenantTestData create(CaseParticipantsSetup.Cast cast, SetupScript story) {
+  /**
+   * Creates a further case and meeting.
+   *
+   * @param shared the values that all sets of records in the partnership have in common
+   * @param sendable whether to finish the annual report, each of whose saves works out every table
+   */
+  static TenantTestData create(
+      CaseParticipantsSetup.Cast cast,
+      SetupScript story,
+      Map<String, String> shared,
+      boolean sendable) {
     CrawlUser unit = cast.unit();
     String mark = newMarker();
     String base = "/api/partnerships/" + story.partnership();
@@ -106,7 +117,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             + story.decision()
             + "', 'why': 'There is no earlier day.'}");
     post(unit, meeting + "/entries", story.arrival());
-    Map<String, String> all = values(cast, story, aCase, meeting);
+    Map<String, String> all = new HashMap<>(shared);
+    all.putAll(values(cast, story, aCase, meeting, sendable));
     all.put("mark", mark);
     aPastReview(unit, base, mark, all);
     someLearning(unit, base, aCase, mark, all);
@@ -199,7 +211,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   private static Map<String, String> values(
-      CaseParticipantsSetup.Cast cast, SetupScript story, String aCase, String meeting) {
+      CaseParticipantsSetup.Cast cast,
+      SetupScript story,
+      String aCase,
+      String meeting,
+      boolean sendable) {
     CrawlUser unit = cast.unit();
     String base = "/api/partnerships/" + story.partnership();
     JsonNode file = get(unit, aCase);
@@ -208,9 +224,6 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     JsonNode arrival = last(seen.path("history"), "arrived");
     Map<String, String> all = new HashMap<>();
     aDuty(unit, base, all);
-    laterStages(unit, base, story, all);
-    aDraft(unit, base, all);
-    aSandbox(unit, base, all);
     anAddress(unit, story, base, all);
     webhooks(unit, base, all);
     offer(file.at("/itself/next")).ifPresent(o -> all.put("duties/{step}:step", o));
@@ -221,7 +234,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("paper", file.at("/papers/0/paper").asText(none()));
     all.put("type", review.at("/type/id").asText());
     aRegister(unit, base, all);
-    aPeriodReport(cast, base, all);
+    aPeriodReport(cast, base, sendable, all);
     audits(unit, base, story.agency(), all);
     all.put("step", offer(review.path("next")).orElseThrow());
     all.put("act", "do");
@@ -453,20 +466,32 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     return new TenantTestData(unit, partnership, others, marks);
   }
 
-  /** Refreshes the ETags of the case and the meeting. */
+  /** Refreshes the ETags of the people, the case and the meeting. */
   TenantTestData withCurrentEtags() {
+    return withCurrentEtags(operation -> true);
+  }
+
+  /** Refreshes the ETags that these operations send. */
+  TenantTestData withCurrentEtags(Predicate<String> operations) {
     String base = "/api/partnerships/" + partnership;
-    JsonNode file = get(unit, base + "/cases/" + values.of("", "reference"));
-    JsonNode meeting =
-        get(
-            unit,
-            base + "/bodies/" + values.of("", "body") + "/meetings/" + values.of("", "meeting"));
+    String meeting =
+        base + "/bodies/" + values.of("", "body") + "/meetings/" + values.of("", "meeting");
     Map<String, String> all = new HashMap<>(values.byName());
-    all.put(
-        "recordOnPeople:If-Match", '"' + get(unit, base + "/people").path("tag").asText() + '"');
-    all.put("recordOnCase:If-Match", '"' + file.path("tag").asText() + '"');
-    all.put("recordMeetingBusiness:If-Match", '"' + meeting.path("tag").asText() + '"');
-    all.put("recordOnMeeting:If-Match", '"' + meeting.path("tag").asText() + '"');
+    Map.of(
+            "recordOnPeople",
+            base + "/people",
+            "recordOnCase",
+            base + "/cases/" + values.of("", "reference"),
+            "recordMeetingBusiness",
+            meeting,
+            "recordOnMeeting",
+            meeting)
+        .forEach(
+            (operation, url) -> {
+              if (operations.test(operation)) {
+                all.put(operation + ":If-Match", get(unit, url).path("tag").toString());
+              }
+            });
     return new TenantTestData(unit, partnership, new CrawlValues(all), marks);
   }
 
@@ -555,6 +580,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("duties/{duty}:place", "1");
   }
 
+  /** Creates the policy drafts and the sandbox, unless the partnership has them. */
+  static Map<String, String> policyWork(CrawlUser unit, String partnership) {
+    Map<String, String> all = new HashMap<>();
+    aDraft(unit, "/api/partnerships/" + partnership, all);
+    aSandbox(unit, "/api/partnerships/" + partnership, all);
+    return all;
+  }
+
   /** Creates an open policy draft, and an earlier one that was submitted for approval. */
   private static void aDraft(CrawlUser unit, String base, Map<String, String> all) {
     if (get(unit, base + "/drafts").path("drafts").isEmpty()) {
@@ -587,6 +620,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("revision", "1");
     all.put("merge-organisations:organisation", "probation");
     all.put("into", "education");
+    all.put("actOnDraft answer:revision", "3"); // the earlier revisions would run every example
     all.put("merge-organisations:revision", "3");
     all.put("inForceFrom", "2099-02-01");
     all.put("summary", "A few words.");
@@ -621,11 +655,15 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         "the examples have run", () -> !unit.send(checks).contains("examples are running"));
   }
 
-  /** Creates two webhooks: one that remains and one that the crawl removes. */
+  /**
+   * Creates two webhooks: one that remains and one that the crawl removes. They take one kind of
+   * change, or each of them would be sent every write of the crawl.
+   */
   private static void webhooks(CrawlUser unit, String base, Map<String, String> all) {
     String address = CrawledDemo.webhookReceiver().toString();
     for (String name : List.of("callback", "endCallback:callback")) {
-      JsonNode made = post(unit, base + "/callbacks", "{'address': '" + address + "'}");
+      String webhook = "{'address': '" + address + "', 'kinds': ['case-referred']}";
+      JsonNode made = post(unit, base + "/callbacks", webhook);
       all.put(name, made.at("/made/callback").asText());
     }
     all.put("tellProgram:address", address);
@@ -790,9 +828,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     }
   }
 
-  /** Starts an annual report, and writes the sections that it needs before it can be sent. */
+  /** Starts an annual report, and writes its first required section or all of them. */
   private static void aPeriodReport(
-      CaseParticipantsSetup.Cast cast, String base, Map<String, String> all) {
+      CaseParticipantsSetup.Cast cast, String base, boolean sendable, Map<String, String> all) {
     CrawlUser unit = cast.unit();
     JsonNode listed = get(unit, base + "/reports").at("/reports/0");
     String register = listed.path("register").asText();
@@ -825,6 +863,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     sections
         .valueStream()
         .filter(section -> !section.path("optional").asBoolean())
+        .limit(sendable ? sections.size() : 1)
         .forEach(
             section ->
                 post(
@@ -842,12 +881,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("period", period);
     all.put("purpose", "publication");
     all.put("{partnership}/reports:reference", matter.path("reference").asText());
+    String revision = get(unit, report).at("/sections/0/revision").asText();
+    String author = get(unit, base + "/people").findPath("person").asText();
     for (String where : List.of("/reports/{register}", "PeriodReport")) {
       all.put(where + ":register", register);
       all.put(where + ":section", sections.get(0).path("id").asText());
-      all.put(where + ":revision", get(unit, report).at("/sections/0/revision").asText());
+      all.put(where + ":revision", revision);
       all.put(where + ":table", table.path("id").asText());
-      all.put(where + ":author", get(unit, base + "/people").findPath("person").asText());
+      all.put(where + ":author", author);
       all.put(where + ":due", "2099-01-01");
     }
     for (String where : List.of("/overview", "PartnershipOverview", "ReviewLog")) {
@@ -968,8 +1009,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /**
    * Finds, in the demo's cases, a decision that has a proof, a return, a reviewer and two releases.
    */
-  private static void laterStages(
-      CrawlUser unit, String base, SetupScript story, Map<String, String> all) {
+  static Map<String, String> laterStages(CrawlUser unit, SetupScript story) {
+    String base = "/api/partnerships/" + story.partnership();
+    Map<String, String> all = new HashMap<>();
     for (JsonNode caseRow : get(unit, base + "/cases").path("cases")) {
       String reference = caseRow.path("reference").asText();
       JsonNode entries = journal(unit, base + "/cases/" + reference);
@@ -991,6 +1033,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         }
       }
     }
+    return all;
   }
 
   /** Only a return that has been sent can be downloaded. */
