@@ -55,7 +55,10 @@ class IsolationIT {
   private enum Depth {
     /** {@code deploy/test}: Dudley's business unit and a visitor ask for MK Together's records. */
     ONCE,
-    /** {@code deploy/test whole}: both directions, and other roles take a third of the routes. */
+    /**
+     * {@code deploy/test whole}: the other direction, also with foreign values in own requests.
+     * Other roles take a third of the routes, and Dudley those that MK Together has no use for.
+     */
     BOTH,
     /** Every role requests every route in both directions. */
     WHOLE
@@ -117,16 +120,20 @@ class IsolationIT {
             signIn("a nurse", "kent", "rachel-tan"));
     CrawlUser contact = signIn("who answers for an agency", "mk-together", "tom-ferris");
     CrawlUser[] inMk = {signIn("the scrutineer", "mk-together", "imran-qureshi"), contact};
-    Tenant spareMk = tenant(made("mk-together").withProposalBy(contact), dudley.marks(), inMk);
-    inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
+    Supplier<Tenant> spareMk =
+        () -> tenant(made("mk-together").withProposalBy(contact), dudley.marks(), inMk);
+    if (DEPTH != Depth.BOTH) {
+      Tenant home = tenant(dudley, miltonKeynes.marks(), operator());
+      inDudley = fill(ownCrawl(), home, spareMk.get(), spareKent);
+    }
     if (DEPTH != Depth.ONCE) {
       Tenant spareDudley = tenant(made("dudley"), miltonKeynes.marks());
-      inMiltonKeynes =
-          fill(
-              tenant(miltonKeynes, dudley.marks(), operator()),
-              tenant(made("mk-together").withProposalBy(contact), dudley.marks(), inMk),
-              spareDudley,
-              spareKent);
+      Tenant home = tenant(miltonKeynes, dudley.marks(), operator());
+      OwnTenantCrawl crawl = ownCrawl();
+      inMiltonKeynes = fill(crawl, home, spareMk.get(), spareDudley, spareKent);
+      if (DEPTH == Depth.BOTH) {
+        inDudley = inMiltonKeynes.stream().filter(r -> crawl.isFoundIn("dudley", r)).toList();
+      }
     }
   }
 
@@ -137,11 +144,13 @@ class IsolationIT {
         minus(foreign, records.marks()));
   }
 
-  private List<CrawlEndpoint> fill(Tenant home, Tenant... fallbacks) {
+  private OwnTenantCrawl ownCrawl() {
+    return new OwnTenantCrawl(
+        operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
+  }
+
+  private List<CrawlEndpoint> fill(OwnTenantCrawl each, Tenant home, Tenant... fallbacks) {
     String partnership = home.records().partnership();
-    OwnTenantCrawl each =
-        new OwnTenantCrawl(
-            operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
     TenantTestData forApi = made(partnership, true);
     TenantTestData forPages = made(partnership, true);
     List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
@@ -232,7 +241,7 @@ class IsolationIT {
   @Test
   void every_endpoint_has_its_values_and_its_form() {
     assertEquals("", filling.report());
-    assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
+    assertThat(DEPTH == Depth.ONCE ? inDudley : inMiltonKeynes).hasSizeGreaterThan(60);
   }
 
   /** Otherwise a wrongly filled URL would pass as isolated, because it is found nowhere. */

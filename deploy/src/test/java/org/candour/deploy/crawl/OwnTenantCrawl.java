@@ -40,7 +40,9 @@ final class OwnTenantCrawl {
   private final CrawlFindings findings;
   private final Map<String, String> keys;
   private final Map<String, String> notFound = new TreeMap<>();
-  private final Set<String> found = new TreeSet<>();
+
+  /** By route, the first partnership in which it answered. */
+  private final Map<String, String> found = new TreeMap<>();
 
   /** By route, the query parameters that pages use in their links to it. */
   private final Map<String, Set<String>> linked = new TreeMap<>();
@@ -156,7 +158,7 @@ final class OwnTenantCrawl {
 
   private void ask(Tenant tenant, CrawlEndpoint asked) {
     boolean signsInOrOut = asked.open() && !asked.method().equals("GET");
-    if (!signsInOrOut && !found.contains(asked.what())) {
+    if (!signsInOrOut && !found.containsKey(asked.what())) {
       String key = keys.computeIfAbsent(asked.what(), route -> UUID.randomUUID().toString());
       send(tenant, asked, asked.with(tenant.records().values().with("Idempotency-Key", key)));
     }
@@ -168,7 +170,7 @@ final class OwnTenantCrawl {
       // a public route holds nothing of a partnership, and need not exist in the demo
       CrawlResponse answer = findings.send(user, ask, asked.open() ? Set.of() : tenant.hidden());
       if (asked.open() || (isPage(asked) ? OF_PAGES : OF_INTERFACE).contains(answer.status())) {
-        found.add(asked.what());
+        found.putIfAbsent(asked.what(), tenant.records().partnership());
         return Optional.of(answer);
       }
       notFound.put(asked.what(), ask + "\n  " + answer);
@@ -402,10 +404,15 @@ final class OwnTenantCrawl {
         : route.equals(Optional.of(asked));
   }
 
+  /** Whether a route first answered in this partnership. */
+  boolean isFoundIn(String partnership, CrawlEndpoint route) {
+    return partnership.equals(found.get(route.what()));
+  }
+
   /** Returns the endpoints that were found in no partnership, with their responses. */
   Map<String, String> foundNowhere() {
     Map<String, String> nowhere = new TreeMap<>(notFound);
-    nowhere.keySet().removeAll(found);
+    nowhere.keySet().removeAll(found.keySet());
     nowhere.keySet().removeIf(OwnTenantCrawl::isChronology);
     return nowhere;
   }
