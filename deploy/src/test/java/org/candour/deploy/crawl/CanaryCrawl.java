@@ -119,11 +119,17 @@ final class CanaryCrawl {
   void findReaders(List<CrawlEndpoint> routes) {
     for (Role role : subject.roles()) {
       for (CrawlEndpoint route : routes) {
-        for (String url : urlsOf(route)) {
-          if (role != Role.VISITOR && !answered.contains(route.what())) {
-            read(role, route, url);
-          }
+        if (role != Role.VISITOR && !answered.contains(route.what())) {
+          readUntilAnswered(role, route);
         }
+      }
+    }
+  }
+
+  private void readUntilAnswered(Role role, CrawlEndpoint route) {
+    for (String url : urlsOf(route)) {
+      if (read(role, route, url)) {
+        return;
       }
     }
   }
