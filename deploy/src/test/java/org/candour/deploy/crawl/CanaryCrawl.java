@@ -36,7 +36,7 @@ final class CanaryCrawl {
   private final Set<String> answered;
   private final List<String> problems = Collections.synchronizedList(new ArrayList<>());
   private final Set<Role> havePosted = ConcurrentHashMap.newKeySet();
-  private final Map<Read, Boolean> outcomes = new ConcurrentHashMap<>();
+  private final Set<Read> answeredReads = ConcurrentHashMap.newKeySet();
   private final Set<String> answeredPosts = ConcurrentHashMap.newKeySet();
 
   /**
@@ -91,9 +91,9 @@ final class CanaryCrawl {
     }
   }
 
-  /** Returns whether each route answered each role that requested it during the crawl. */
-  Map<Read, Boolean> outcomes() {
-    return outcomes;
+  /** Returns the routes that answered each role during the crawl. */
+  Set<Read> answeredReads() {
+    return answeredReads;
   }
 
   /**
@@ -144,7 +144,9 @@ final class CanaryCrawl {
 
   private void read(Role role, CrawlEndpoint route) {
     for (String url : urlsOf(route)) {
-      outcomes.merge(new Read(role, route.what()), read(role, route, url), Boolean::logicalOr);
+      if (read(role, route, url)) {
+        answeredReads.add(new Read(role, route.what()));
+      }
     }
   }
 

@@ -168,7 +168,7 @@ class ConfidentialityIT {
             TestScope.WHOLE ? subject.roles() : MAIN_ROLES,
             subject.ids("draft").isEmpty() ? routesAboutCases() : routes,
             (role, route) -> CanaryRoutes.isMainChannel(route) || alsoReads(scenario, role, route));
-    earlier.add(crawl.outcomes(), subject.disclosures());
+    earlier.add(crawl.answeredReads(), subject.disclosures());
 
     assertThat(String.join("\n", differences)).as(scenario).isEmpty();
   }
