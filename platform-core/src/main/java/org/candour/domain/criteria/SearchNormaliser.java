@@ -26,52 +26,19 @@ public final class SearchNormaliser {
       Pattern.compile("(?<![^\\s.])[^\\s.]++(?:\\.[^\\s.]++)++");
 
   private static final Pattern MARKS = Pattern.compile("\\p{M}+");
-  private static final String IGNORED_CHARACTERS = "'’‘ʼ`´.";
-  private static final Pattern IGNORED = Pattern.compile("[" + IGNORED_CHARACTERS + "]+");
+  private static final Pattern IGNORED = Pattern.compile("['’‘ʼ`´.]+");
   private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
   private SearchNormaliser() {}
 
   /** Normalises a text to words separated by single spaces. */
   public static String of(String text) {
-    return isAscii(text) ? ofAscii(text) : ofUnicode(text);
-  }
-
-  private static boolean isAscii(String text) {
-    for (int at = 0; at < text.length(); at++) {
-      if (text.charAt(at) >= 128) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Gives the same result as {@link #ofUnicode} in one pass. Most texts need no more. */
-  private static String ofAscii(String text) {
-    StringBuilder words = new StringBuilder(text.length());
-    boolean separated = false;
-    for (int at = 0; at < text.length(); at++) {
-      char c = text.charAt(at);
-      if (Character.isLetterOrDigit(c)) {
-        if (separated && !words.isEmpty()) {
-          words.append(' ');
-        }
-        words.append(Character.toLowerCase(c));
-        separated = false;
-      } else if (IGNORED_CHARACTERS.indexOf(c) < 0) {
-        separated = true;
-      }
-    }
-    return words.toString();
-  }
-
-  private static String ofUnicode(String text) {
     String decomposed =
         MARKS
             .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT))
             .replaceAll("");
     String letters =
-        isAscii(decomposed)
+        decomposed.chars().allMatch(c -> c < 128)
             ? decomposed
             : decomposed
                 .codePoints()
