@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
@@ -26,6 +27,8 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -207,6 +210,8 @@ final class PublicationViewBuilder {
     if (review.type().isMatter()) {
       owners.addAll(review.type().referral().by());
     }
+    Function<PersonId, AccessDecision> access =
+        Engine.accessChecker(opened.caseFile(), opened.assessment());
     return authority
         .appointments()
         .on(authority.day())
@@ -218,7 +223,7 @@ final class PublicationViewBuilder {
             person ->
                 authority.isBusinessUnit(person)
                     || owners.stream().anyMatch(owner -> holds(owner, review, person)))
-        .filter(person -> canRead(person, review, draft))
+        .filter(person -> access.apply(person).open() && canRead(person, review, draft))
         .toList();
   }
 
@@ -231,12 +236,11 @@ final class PublicationViewBuilder {
 
   /** An outstanding declaration does not count against a person, who is asked for it first. */
   private boolean canRead(PersonId person, ReviewStatus review, ReleaseDraft draft) {
-    if (!Engine.checkAccess(opened.caseFile(), opened.assessment(), person).open()
-        || !Engine.visibility(opened.caseFile(), opened.assessment(), person)
-            .reads(review.review())) {
+    CaseVisibilityFilter filter = Engine.visibility(opened.caseFile(), opened.assessment(), person);
+    if (!filter.reads(review.review())) {
       return false;
     }
-    VisibleCase visible = Engine.visibleTo(opened.caseFile(), opened.assessment(), person);
+    VisibleCase visible = filter.of(opened.assessment());
     return !visible.toDeclare().isEmpty()
         || visible.journal().stream()
             .map(JournalEntry::sequence)
