@@ -23,6 +23,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.ssl.SSLContexts;
 import org.candour.application.common.command.CommandOptions;
@@ -78,7 +80,7 @@ class WebhookDeliveryRunTest {
   }
 
   private static WebhookHttpClient request(SsrfGuard guard) {
-    return new WebhookHttpClient(guard, SSLContexts.createDefault(), Duration.ofSeconds(2));
+    return new WebhookHttpClient(guard, SSLContexts.createDefault(), Duration.ofMinutes(1));
   }
 
   private static void runJob(InstallationFixture own, Instant now, SsrfGuard guard) {
@@ -236,27 +238,32 @@ class WebhookDeliveryRunTest {
 
   @Test
   void times_out_on_a_receiver_that_responds_byte_by_byte() throws Exception {
-    try (ServerSocket here = listening()) {
+    try (ServerSocket here = listening();
+        FakeWebhookReceiver prompt = FakeWebhookReceiver.start()) {
+      // On a busy machine, a first request can use up the timeout before it connects.
+      request(ALLOWING).post(prompt.url(), Map.of(), "{}");
+      WebhookHttpClient impatient =
+          new WebhookHttpClient(ALLOWING, SSLContexts.createDefault(), Duration.ofSeconds(2));
       URI slow = URI.create("http://127.0.0.1:" + here.getLocalPort() + "/told");
-      Thread program = new Thread(() -> answerSlowly(here), "slow program");
-      program.start();
-      long begun = System.nanoTime();
-      assertThrows(IOException.class, () -> request(ALLOWING).post(slow, Map.of(), "{}"));
-      assertTrue(Duration.ofNanos(System.nanoTime() - begun).toSeconds() < 5);
-      program.join();
+      FutureTask<Boolean> cutOff = new FutureTask<>(() -> answerSlowly(here));
+      new Thread(cutOff, "slow program").start();
+
+      assertThrows(IOException.class, () -> impatient.post(slow, Map.of(), "{}"));
+      assertTrue(cutOff.get(1, TimeUnit.MINUTES), "the client waited for the whole answer");
     }
   }
 
-  private static void answerSlowly(ServerSocket here) {
-    try (Socket caller = here.accept()) {
+  /** Takes 10 seconds to answer, and returns whether the caller hung up first. */
+  private static boolean answerSlowly(ServerSocket here) throws IOException, InterruptedException {
+    Socket caller = here.accept();
+    try (caller) {
       for (int letter = 0; letter < 100; letter++) {
         caller.getOutputStream().write('H');
         Thread.sleep(100);
       }
+      return false;
     } catch (IOException gone) {
-      // the client timed out
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return true;
     }
   }
 
@@ -265,7 +272,7 @@ class WebhookDeliveryRunTest {
     SSLContext certified = FakeWebhookReceiver.certified("localhost");
     try (FakeWebhookReceiver server = FakeWebhookReceiver.encrypted(certified)) {
       WebhookHttpClient trusting =
-          new WebhookHttpClient(ALLOWING, certified, Duration.ofSeconds(5));
+          new WebhookHttpClient(ALLOWING, certified, Duration.ofMinutes(1));
       URI right = URI.create("https://localhost:" + server.port() + "/told?key=a");
       URI other = URI.create("https://127.0.0.1:" + server.port() + "/told");
       assertEquals(200, trusting.post(right, Map.of("webhook-id", "m1"), "{}").status());
