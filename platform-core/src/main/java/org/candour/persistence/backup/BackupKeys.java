@@ -40,10 +40,10 @@ public final class BackupKeys {
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   private final Path file;
-  private final List<String> secretKeys;
+  private final List<RecipientStanzaReader> secretKeys;
   private final List<String> publicKeys;
 
-  private BackupKeys(Path file, List<String> secretKeys, List<String> publicKeys) {
+  private BackupKeys(Path file, List<RecipientStanzaReader> secretKeys, List<String> publicKeys) {
     this.file = file;
     this.secretKeys = secretKeys;
     this.publicKeys = publicKeys;
@@ -85,7 +85,7 @@ public final class BackupKeys {
   /** Reads a key file, whichever line ends, byte order mark or padding an editor gave it. */
   static BackupKeys read(Path file) throws ImportException {
     List<String> lines = text(file).lines().map(String::strip).toList();
-    List<String> secretKeys = new ArrayList<>();
+    List<RecipientStanzaReader> secretKeys = new ArrayList<>();
     List<String> publicKeys = new ArrayList<>();
     for (int index = 0; index < lines.size(); index++) {
       String line = lines.get(index);
@@ -93,8 +93,8 @@ public final class BackupKeys {
         continue;
       }
       try {
+        secretKeys.add(X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(line));
         publicKeys.add(publicKeyOf(line));
-        secretKeys.add(line);
       } catch (GeneralSecurityException | RuntimeException e) {
         // the cause is dropped, because its message may quote the secret
         throw new ImportException(
@@ -127,7 +127,6 @@ public final class BackupKeys {
   }
 
   private static String publicKeyOf(String secretKey) throws GeneralSecurityException {
-    X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(secretKey); // checks its prefix
     byte[] encoded = secretKey.getBytes(StandardCharsets.US_ASCII);
     return new X25519KeyFactory().translateKey(new SecretKeySpec(encoded, "X25519")).toString();
   }
@@ -169,16 +168,14 @@ public final class BackupKeys {
 
   /** Opens an encrypted file. Reading fails where it was changed or cut short. */
   InputStream decrypt(Path encrypted) throws IOException, ImportException {
-    for (String secretKey : secretKeys) {
+    for (RecipientStanzaReader secretKey : secretKeys) {
       ReadableByteChannel channel = Files.newByteChannel(encrypted);
       boolean opened = false;
       try {
-        RecipientStanzaReader reader =
-            X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(secretKey);
         InputStream in =
             Channels.newInputStream(
                 new StandardDecryptingChannelFactory()
-                    .newDecryptingChannel(channel, List.of(reader)));
+                    .newDecryptingChannel(channel, List.of(secretKey)));
         opened = true;
         return in;
       } catch (UnsupportedRecipientStanzaException anotherKey) {
