@@ -10,8 +10,11 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
@@ -39,7 +42,7 @@ import org.candour.proof.TreeHeadDirectory;
  */
 public record InstallationFixture(DataDirectory home, TestDatabase database, CloseableStore store)
     implements AutoCloseable {
-  /** Parses a published text once, as a node does, although tests make their services afresh. */
+  /** Parses a text once, as a node does, although tests make their services afresh. */
   public static final YamlPolicyTexts TEXTS =
       new YamlPolicyTexts() {
         private final Cache<ByteString, Framework> parsed =
@@ -47,9 +50,23 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
 
         @Override
         public Framework published(ByteString text) {
-          return parsed.get(text, super::published);
+          Framework known = parsed.getIfPresent(text);
+          return known == null ? remember(text, super.published(text)) : known;
+        }
+
+        @Override
+        public Framework framework(ByteString text) {
+          return remember(text, super.framework(text));
+        }
+
+        private Framework remember(ByteString text, Framework framework) {
+          parsed.put(text, framework);
+          return framework;
         }
       };
+
+  /** The stores of the reusable databases, by URL. Opening one parses every named query. */
+  private static final Map<String, CloseableStore> STORES = new ConcurrentHashMap<>();
 
   /** Creates one without data on the database server that the tests share. */
   public static InstallationFixture create() throws Exception {
@@ -69,10 +86,14 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
 
   private static InstallationFixture open(DataDirectory home, TestDatabase database) {
     DatabaseLogin runtime = database.runtime();
+    Function<String, CloseableStore> open =
+        url -> StandaloneStoreFactory.open(url, runtime.user(), runtime.password(), 4);
     return new InstallationFixture(
         home,
         database,
-        StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 4));
+        database.isReusable()
+            ? STORES.computeIfAbsent(runtime.url(), open)
+            : open.apply(runtime.url()));
   }
 
   private static DataDirectory newHome() throws StartupException {
@@ -138,7 +159,9 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
 
   @Override
   public void close() {
-    store.close();
+    if (!database.isReusable()) {
+      store.close();
+    }
     database.close();
     home.close();
   }

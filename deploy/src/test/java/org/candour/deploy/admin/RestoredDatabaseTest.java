@@ -54,7 +54,6 @@ import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.retention.RetentionView;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.launch.StandardOutput;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
@@ -105,7 +104,7 @@ class RestoredDatabaseTest {
   @BeforeAll
   static void back_up_and_go_on() throws Exception {
     from = InstallationFixture.create();
-    to = InstallationFixture.on(TestDatabase.withoutTables().migrate());
+    to = InstallationFixture.create();
     key = SigningKey.generate();
     Files.writeString(headsKey(from), key.pem());
     PartnershipProvisioner provisioner =

@@ -55,7 +55,6 @@ import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.work.home.RestoreTaskService;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.deploy.database.TestDatabase;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
@@ -286,10 +285,6 @@ class RestoredProtectionsTest {
     return node;
   }
 
-  private static InstallationFixture empty() throws Exception {
-    return InstallationFixture.on(TestDatabase.withoutTables().migrate());
-  }
-
   private static Path logAtCrash() {
     return backup.resolveSibling("at-crash");
   }
@@ -437,7 +432,7 @@ class RestoredProtectionsTest {
 
   @Test
   void protections_are_applied_again_from_the_log() throws Exception {
-    try (InstallationFixture to = empty()) {
+    try (InstallationFixture to = InstallationFixture.create()) {
       InstallationFixture.copy(logAtCrash(), to.heads());
       Node restored = restore(to, backup);
 
@@ -493,7 +488,7 @@ class RestoredProtectionsTest {
   @Test
   @Tag("long")
   void without_the_log_the_task_says_so_until_it_is_completed() throws Exception {
-    try (InstallationFixture to = empty()) {
+    try (InstallationFixture to = InstallationFixture.create()) {
       Node restored = restore(to, backup);
 
       assertThat(restored.tasks(MO)).extracting(LostPeriod::logComplete).containsExactly(false);
@@ -524,8 +519,8 @@ class RestoredProtectionsTest {
   @Test
   @Tag("long")
   void a_later_restore_does_not_repeat_what_was_lifted_after_the_first() throws Exception {
-    try (InstallationFixture first = empty();
-        InstallationFixture second = empty()) {
+    try (InstallationFixture first = InstallationFixture.create();
+        InstallationFixture second = InstallationFixture.create()) {
       InstallationFixture.copy(logAtCrash(), first.heads());
       Node restored = restore(first, backup);
       restored.access(

@@ -32,7 +32,7 @@ final class SharedDatabaseServer {
       EmbeddedDatabase server = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
       administer(
           "set global innodb_flush_log_at_trx_commit = 0, sync_frm = 0, innodb_compression_level = 1,"
-              + " innodb_stats_persistent = 0;");
+              + " innodb_stats_persistent = 0, table_definition_cache = 2000;");
       return server;
     } catch (StartupException e) {
       throw new IllegalStateException(e);

@@ -11,31 +11,36 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.Queue;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 import org.candour.persistence.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** A database that one test has to itself until it closes it. */
 public final class TestDatabase implements AutoCloseable {
   private static final AtomicInteger CREATED = new AtomicInteger();
-  private static final Queue<String> REUSABLE = new ConcurrentLinkedQueue<>();
+  private static final Deque<String> REUSABLE = new ConcurrentLinkedDeque<>();
+  private static @Nullable List<Table> migratedTables;
 
   private final EmbeddedDatabase server;
   private final String schema;
+  private final boolean reusable;
   private final Runnable release;
 
-  private TestDatabase(EmbeddedDatabase server, String schema, Runnable release) {
+  private TestDatabase(EmbeddedDatabase server, String schema, boolean reusable, Runnable release) {
     this.server = server;
     this.schema = schema;
+    this.reusable = reusable;
     this.release = release;
   }
 
@@ -43,7 +48,7 @@ public final class TestDatabase implements AutoCloseable {
   public static TestDatabase withoutTables() {
     String schema = "candour" + CREATED.incrementAndGet();
     SharedDatabaseServer.createSchema(schema);
-    return new TestDatabase(SharedDatabaseServer.get(), schema, () -> {});
+    return new TestDatabase(SharedDatabaseServer.get(), schema, false, () -> {});
   }
 
   /**
@@ -52,9 +57,10 @@ public final class TestDatabase implements AutoCloseable {
    */
   public static TestDatabase migrated() throws SQLException {
     String schema =
-        Objects.requireNonNullElseGet(REUSABLE.poll(), () -> withoutTables().migrate().schema);
+        Objects.requireNonNullElseGet(
+            REUSABLE.poll(), () -> withoutTables().migrate().uncompressed().schema);
     TestDatabase database =
-        new TestDatabase(SharedDatabaseServer.get(), schema, () -> REUSABLE.add(schema));
+        new TestDatabase(SharedDatabaseServer.get(), schema, true, () -> REUSABLE.push(schema));
     database.deleteRows();
     return database;
   }
@@ -62,7 +68,7 @@ public final class TestDatabase implements AutoCloseable {
   /** Starts a server with the production settings, and returns its database without migrating. */
   public static TestDatabase onOwnServer(DataDirectory home) throws StartupException {
     EmbeddedDatabase server = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
-    return new TestDatabase(server, "candour", server::close);
+    return new TestDatabase(server, "candour", false, server::close);
   }
 
   public TestDatabase migrate() {
@@ -70,6 +76,24 @@ public final class TestDatabase implements AutoCloseable {
     Schema.migrate(
         owner.url(), owner.user(), owner.password(), runtime().user(), runtime().password());
     return this;
+  }
+
+  /** Stores the compressed tables plainly, which changes only their size and speed. */
+  public TestDatabase uncompressed() {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      for (String table : List.of("journal_entry", "due")) {
+        statement.execute("alter table " + table + " row_format = dynamic key_block_size = 0");
+      }
+      return this;
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns whether another test gets this database after it is closed. */
+  public boolean isReusable() {
+    return reusable;
   }
 
   public DatabaseLogin owner() {
@@ -124,7 +148,7 @@ public final class TestDatabase implements AutoCloseable {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("set foreign_key_checks = 0");
-      for (Table table : tables(statement)) {
+      for (Table table : source.tablesWithRows(statement)) {
         if (table.columns().contains("`partnership`")) {
           // MariaDB 11.4.5 refuses a column list here if the table has a trigger.
           String select =
@@ -159,7 +183,7 @@ public final class TestDatabase implements AutoCloseable {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("set foreign_key_checks = 0");
-      for (Table table : tables(statement)) {
+      for (Table table : tablesWithRows(statement)) {
         try {
           statement.execute("delete from " + table.name());
         } catch (SQLException appendOnly) {
@@ -170,6 +194,32 @@ public final class TestDatabase implements AutoCloseable {
   }
 
   private record Table(String name, String columns, boolean hasInvisibleColumns) {}
+
+  private List<Table> tablesWithRows(Statement statement) throws SQLException {
+    List<Table> tables = migratedTables(statement);
+    String query =
+        tables.stream()
+            .map(table -> "exists (select 1 from %s.%s)".formatted(schema, table.name()))
+            .collect(Collectors.joining(", ", "select ", ""));
+    List<Table> withRows = new ArrayList<>();
+    try (ResultSet row = statement.executeQuery(query)) {
+      row.next();
+      for (int index = 0; index < tables.size(); index++) {
+        if (row.getBoolean(index + 1)) {
+          withRows.add(tables.get(index));
+        }
+      }
+    }
+    return withRows;
+  }
+
+  /** Asks the server once, because every migrated database has the same tables. */
+  private static synchronized List<Table> migratedTables(Statement statement) throws SQLException {
+    if (migratedTables == null) {
+      migratedTables = tables(statement);
+    }
+    return migratedTables;
+  }
 
   private static List<Table> tables(Statement statement) throws SQLException {
     List<Table> tables = new ArrayList<>();
