@@ -32,7 +32,6 @@ import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.database.TestDatabase;
 import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -71,26 +70,27 @@ class AuditReportTest {
   private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
   private static final TenantUser MK = user("mk-together", "grace-adeyemi");
 
-  private static InstallationFixture original;
+  private static DemoFixture original;
   private DemoFixture demo;
   private AuditReportService reports;
 
   @BeforeAll
   static void seed() throws Exception {
-    original = InstallationFixture.create();
-    DemoFixture seeding = new DemoFixture(original, DemoFixture.START.minusSeconds(600));
+    original = new DemoFixture(InstallationFixture.create(), DemoFixture.START);
     assertThat(
             DemoPeopleFixture.open(
-                    original, seeding.casework, seeding.clock, "dudley", "mk-together")
+                    original.installation,
+                    original.casework,
+                    original.clock,
+                    "dudley",
+                    "mk-together")
                 .addAudits())
         .isEmpty();
   }
 
   @BeforeEach
   void copy() throws Exception {
-    TestDatabase database = TestDatabase.migrated();
-    database.copyFrom(original.database(), List.of("dudley", "mk-together"));
-    demo = new DemoFixture(InstallationFixture.on(database), DemoFixture.START);
+    demo = original.copy("dudley", "mk-together");
     reports = demo.casework.auditReports();
   }
 

@@ -25,8 +25,8 @@ import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Test fixture: the services on a private copy of the demo, on Wednesday 10 June 2026. The demo is
- * seeded once for each process.
+ * Test fixture: the services on a private copy of the demo, on Wednesday 10 June 2026. Each
+ * partnership is seeded once for each process.
  */
 public final class DemoFixture implements AutoCloseable {
   /** Where the clock of each copy starts. It gains a millisecond whenever it is read. */
@@ -36,7 +36,7 @@ public final class DemoFixture implements AutoCloseable {
       FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
 
   private static final Instant SEEDED = Instant.parse("2026-06-10T09:00:00Z");
-  private static @Nullable TestDatabase original;
+  private static @Nullable InstallationFixture original;
 
   public final InstallationFixture installation;
   public final InstantSource clock;
@@ -79,9 +79,19 @@ public final class DemoFixture implements AutoCloseable {
   }
 
   public static DemoFixture copyOf(String... partnerships) throws Exception {
+    return copy(originalWith(partnerships), START, partnerships);
+  }
+
+  /** Copies these partnerships as they are now. The copy's clock goes on from this one's. */
+  DemoFixture copy(String... partnerships) throws Exception {
+    return copy(installation.database(), clock.instant(), partnerships);
+  }
+
+  private static DemoFixture copy(TestDatabase source, Instant start, String... partnerships)
+      throws Exception {
     TestDatabase database = TestDatabase.migrated();
-    database.copyFrom(original(), List.of(partnerships));
-    return new DemoFixture(InstallationFixture.on(database), START);
+    database.copyFrom(source, List.of(partnerships));
+    return new DemoFixture(InstallationFixture.on(database), start);
   }
 
   /** Writes one partnership as a new demo does, with its imported history, learning and reports. */
@@ -102,15 +112,16 @@ public final class DemoFixture implements AutoCloseable {
         .isEmpty();
   }
 
-  private static synchronized TestDatabase original() throws Exception {
+  private static synchronized TestDatabase originalWith(String... partnerships) throws Exception {
     if (original == null) {
-      // The database stays open, so that no test reuses it.
-      InstallationFixture installation = InstallationFixture.create();
-      seed(installation, SEEDED);
-      installation.store().close();
-      original = installation.database();
+      original = InstallationFixture.create(); // never closed, so that no test reuses it
     }
-    return original;
+    for (String partnership : partnerships) {
+      assertThat(new DemoFixture(original, SEEDED).seeder.open(new PartnershipId(partnership)))
+          .as("scripts that stopped early")
+          .isEmpty();
+    }
+    return original.database();
   }
 
   /** Seeds the whole demo, with its files, and fails if a script stops early. */

@@ -2,12 +2,7 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
-import org.candour.application.Casework;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInboxService;
@@ -15,10 +10,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,23 +19,15 @@ import org.junit.jupiter.api.Test;
 class DemoPublicReferralsTest {
   @Test
   void the_waiting_referral_can_be_accepted() throws Exception {
-    try (InstallationFixture installation = InstallationFixture.create()) {
-      InstantSource clock = InstantSource.fixed(Instant.parse("2027-02-01T09:00:00Z"));
-      Casework casework = installation.at(clock.instant());
+    try (DemoFixture demo = DemoFixture.copyOf("dudley")) {
       PartnershipId dudley = new PartnershipId("dudley");
-      DemoSeeder seeder = DemoPeopleFixture.open(installation, casework, clock, dudley.value());
-      TenantUser manager = new TenantUser(dudley, seeder.manager(dudley).person());
+      TenantUser manager = new TenantUser(dudley, demo.seeder.manager(dudley).person());
       var form =
           new PublicReferralService(
-              installation.store(),
-              new ReferenceDataCache(InstallationFixture.TEXTS),
-              clock,
-              FileStorageConfig.of(
-                  new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH]))));
-      ReferralInboxService inbox = casework.referralInbox();
+              demo.installation.store(), demo.cache, demo.clock, demo.storage);
+      ReferralInboxService inbox = demo.casework.referralInbox();
 
-      seeder.runScripts(dudley); // without documents, which the case to add to does not need
-      new DemoPublicReferrals(inbox, casework.lists(), form, clock).seed(manager);
+      new DemoPublicReferrals(inbox, demo.casework.lists(), form, demo.clock).seed(manager);
       assertThat(
               inbox.list(manager, ReferralInbox.Filter.ACCEPTED, 1).orElseThrow().items().total())
           .as("added to a case")

@@ -5,19 +5,14 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.api.common.json.JsonSerialisation;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.CommissionCommand.AppointReviewer;
@@ -34,9 +29,6 @@ import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.meetings.packs.PackService;
-import org.candour.application.meetings.packs.PackWorkTrigger;
 import org.candour.application.people.AccountProfile;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
@@ -44,7 +36,6 @@ import org.candour.application.reviews.commission.AssignedReview;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommissionEvent.CostKind;
@@ -60,8 +51,8 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.Strictness;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,46 +67,41 @@ class ReviewerAppointmentTest {
   private static final TenantUser REVIEWER = user("miriam-aldous");
   private static final String REVIEW = "review-1";
   private static final String PROMISE = "Keep a promise to the family";
-  private static final AtomicLong MILLIS = new AtomicLong();
-  private static final InstantSource CLOCK = () -> START.plusMillis(MILLIS.getAndIncrement());
 
-  private static InstallationFixture installation;
-  private static Casework casework;
-  private static DemoDocuments documents;
-  private static Framework framework;
+  private static DemoFixture original;
+  private static String appointed;
 
-  private String reference;
+  private DemoFixture demo;
+  private Casework casework;
+  private String reference = appointed;
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.create();
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(installation.store(), cache, CLOCK);
-    documents =
-        new DemoDocumentGenerator(
-            new AttachmentService(installation.store(), cache, CLOCK, storage),
-            new PackService(installation.store(), cache, CLOCK, storage, new PackWorkTrigger()));
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, CLOCK);
-    provisioner.open(MK);
-    new DemoSeeder(null, provisioner, casework, documents, CLOCK).addPeople(MK);
-    framework = provisioner.framework(MK);
+    original = new DemoFixture(InstallationFixture.create(), START);
+    original.provisioner.open(MK);
+    original.seeder.addPeople(MK);
+    appointed = runScript(original, line -> true);
   }
 
   @AfterAll
   static void stop() {
-    installation.close();
+    original.close();
   }
 
   @BeforeEach
-  void openReview() {
-    reference = runScript(line -> true);
+  void copy() throws Exception {
+    demo = original.copy(MK.value());
+    casework = demo.casework;
+  }
+
+  @AfterEach
+  void closeCopy() {
+    demo.close();
   }
 
   /** Runs the script as far as its lines are wanted, and returns the case's reference. */
-  private static String runScript(Predicate<JsonNode> wanted) {
+  private static String runScript(DemoFixture demo, Predicate<JsonNode> wanted) {
+    Framework framework = demo.provisioner.framework(MK);
     JsonNode script =
         DemoDataFiles.read(MK.value())
             .valueStream()
@@ -124,8 +110,8 @@ class ReviewerAppointmentTest {
             .orElseThrow();
     DemoScriptRunner runner =
         new DemoScriptRunner(
-            casework,
-            documents,
+            demo.casework,
+            new DemoDocumentGenerator(demo.attachments, demo.packs),
             MK,
             framework,
             new DemoScriptDates(
@@ -137,8 +123,8 @@ class ReviewerAppointmentTest {
     return runner.reference();
   }
 
-  private static String reviewWithoutCandidates() {
-    return runScript(line -> !line.path("do").asText().equals("record-cost"));
+  private String reviewWithoutCandidates() {
+    return runScript(demo, line -> !line.path("do").asText().equals("record-cost"));
   }
 
   private static TenantUser user(String person) {

@@ -62,8 +62,9 @@ import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.SamplingFrame;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,24 +82,36 @@ class ScrutinyAuditTest {
   private static final TenantUser IMRAN_IN_KENT = user("kent", "imran-qureshi");
   private static final TenantUser DIANE = user("kent", "diane-whitlock");
 
+  private static DemoFixture original;
+
   private DemoFixture demo;
   private Casework casework;
   private AttachmentService attachments;
   private ScrutinyAuditService audits;
 
-  @BeforeEach
-  void start() throws Exception {
-    demo = DemoFixture.copyOfAll();
-    casework = demo.casework;
-    attachments = demo.attachments;
+  @BeforeAll
+  static void seed() throws Exception {
+    original = DemoFixture.copyOfAll();
+    Casework services = original.casework;
     DemoUser.partnerships(DemoUser.everyone())
         .forEach(
             new DemoScrutiny(
-                    casework.scrutinyAudits(),
-                    casework.cases(),
-                    casework.partnerships(),
-                    casework::now)
+                    services.scrutinyAudits(),
+                    services.cases(),
+                    services.partnerships(),
+                    services::now)
                 ::seed);
+  }
+
+  @AfterAll
+  static void closeOriginal() {
+    original.close();
+  }
+
+  private void copy(String... partnerships) throws Exception {
+    demo = original.copy(partnerships);
+    casework = demo.casework;
+    attachments = demo.attachments;
     audits = casework.scrutinyAudits();
   }
 
@@ -175,7 +188,8 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void runs_blind_from_the_sample_to_the_report() throws IOException {
+  void runs_blind_from_the_sample_to_the_report() throws Exception {
+    copy("mk-together");
     while_blind_the_case_is_closed_and_only_the_papers_are_shown();
     the_outcome_follows_the_scrutineers_own_decision_which_cannot_be_changed();
     a_conflict_leaves_a_case_out_and_the_submitted_report_says_so();
@@ -305,7 +319,8 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void stays_private_until_it_is_submitted() {
+  void stays_private_until_it_is_submitted() throws Exception {
+    copy("mk-together", "kent");
     no_one_else_reads_the_draft_and_only_submitting_meets_the_duty();
     submitting_needs_conclusions_and_lists_the_report_for_the_board();
   }
@@ -425,7 +440,8 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void keeps_a_diary_of_one_to_ones_and_observations() {
+  void keeps_a_diary_of_one_to_ones_and_observations() throws Exception {
+    copy("mk-together");
     a_one_to_one_in_the_private_diary_meets_its_duty_once_it_has_happened();
     an_observation_is_attached_to_a_meeting();
   }
@@ -494,7 +510,8 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void is_followed_up_by_the_next_audit_and_the_board() {
+  void is_followed_up_by_the_next_audit_and_the_board() throws Exception {
+    copy("mk-together", "kent");
     the_next_audit_shows_the_boards_answers_and_the_sample_can_be_repeated();
     a_successor_takes_over_without_the_drafts_when_the_appointment_ends();
     answering_with_an_action_completes_the_task_and_the_action_stays_open();
@@ -631,7 +648,8 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void the_scrutineers_tasks_leave_out_those_of_their_agency() {
+  void the_scrutineers_tasks_leave_out_those_of_their_agency() throws Exception {
+    copy("mk-together", "kent");
     assertThat(audits.workspaces(IMRAN.person()))
         .flatExtracting(ScrutinyWorkspace::tasks)
         .extracting(ScrutinyWorkspace.Task::name)
@@ -641,7 +659,9 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void an_independent_chair_audits_only_what_they_read_and_can_report_on_an_empty_year() {
+  void an_independent_chair_audits_only_what_they_read_and_can_report_on_an_empty_year()
+      throws Exception {
+    copy("dudley", "stockport");
     for (TenantUser chair :
         List.of(user("dudley", "robert-okafor"), user("stockport", "judith-mayer"))) {
       String audit = begin(chair, "decision-audit");
