@@ -74,7 +74,7 @@ class FutureVersionsTest {
 
   @Test
   void keep_the_changes_of_one_that_is_withdrawn_and_those_concerned_are_told() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     VersionView schools = schools(office);
     VersionView hospitals = office.approved(hospitals(office, schools.version()), MARCH);
 
@@ -106,7 +106,7 @@ class FutureVersionsTest {
   @Test
   @Tag("long")
   void are_compared_with_the_version_they_replace_whatever_they_were_based_on() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "southshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "southshire");
     VersionView schools = schools(office);
     VersionView waits = done(office.sent(hospitals(office, schools.version()), MARCH));
     assertEquals(schools.version(), waits.basedOn());
@@ -131,7 +131,7 @@ class FutureVersionsTest {
   @Test
   @Tag("long")
   void leave_it_to_a_draft_whether_the_changes_of_one_that_was_withdrawn_stay() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "westshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "westshire");
     VersionView schools = schools(office);
     DraftView draft = hospitals(office, schools.version());
     assertFalse(draft.keepsWithdrawn());
@@ -155,7 +155,7 @@ class FutureVersionsTest {
   @Test
   @Tag("long")
   void can_be_sent_again_without_the_changes_of_one_that_was_withdrawn() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "eastshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "eastshire");
     VersionView schools = schools(office);
     VersionView hospitals = office.approved(hospitals(office, schools.version()), MARCH);
     office.withdrawn(schools);
@@ -173,7 +173,7 @@ class FutureVersionsTest {
 
   @Test
   void do_not_bring_forward_what_another_is_to_change_later() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "midshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "midshire");
     VersionView schools = schools(office);
     DraftView draft = hospitals(office, schools.version());
     String early = refused(office.sent(draft, LocalDate.of(2027, 1, 4)));
@@ -186,7 +186,7 @@ class FutureVersionsTest {
   @Test
   @Tag("long")
   void can_have_another_between_them() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "farshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "farshire");
     int first = office.inForce();
     VersionView march =
         office.approved(
@@ -210,7 +210,7 @@ class FutureVersionsTest {
   /** A returned version frees its number for the next one submitted. */
   @Test
   void can_be_approved_by_an_author_of_a_returned_version_with_the_same_number() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "upshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "upshire");
     DraftView bens =
         office.changed(BEN, office.begun(office.inForce()), "name: Hospitals", "name: Trusts");
     VersionView first = done(office.sent(bens, FEBRUARY));
@@ -247,7 +247,7 @@ class FutureVersionsTest {
 
   @Test
   void are_announced_by_mail_to_their_approvers_and_authors() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "downshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "downshire");
     own.store()
         .inTransaction(
             tx -> {

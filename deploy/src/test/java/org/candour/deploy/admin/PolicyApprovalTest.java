@@ -88,7 +88,7 @@ class PolicyApprovalTest {
 
   @Test
   void on_the_day_of_opening_as_often_as_needed_until_the_first_case() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "first-day");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "first-day");
     LocalDate today = LondonTime.dayOf(office.now());
 
     assertEquals(Status.IN_FORCE, office.approved(office.renamed(), today).status());
@@ -106,7 +106,7 @@ class PolicyApprovalTest {
                 new ReferralCommand.Refer(
                     "rapid-review",
                     "council",
-                    Map.of("abuse", new Value.Choice("suspected"), "died", new Value.YesNo(true)),
+                    Map.of("child-name", new Value.Text("Nia Alder")),
                     Map.of()),
                 CommandOptions.now()));
     String late =
@@ -119,7 +119,7 @@ class PolicyApprovalTest {
 
   @Test
   void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView draft = office.renamed();
     String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
     assertTrue(past.contains("must be today or later"), past);
@@ -183,7 +183,7 @@ class PolicyApprovalTest {
 
   @Test
   void with_a_flag_if_the_approver_has_the_same_name_as_an_author() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "hartshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "hartshire");
     PersonCommand.NamePerson same = new PersonCommand.NamePerson(CAT, "Ann Carter");
     done(office.casework().people().execute(office.user(ANN), same, CommandOptions.now()));
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
@@ -203,7 +203,7 @@ class PolicyApprovalTest {
   @Test
   @Tag("long")
   void and_is_told_if_every_possible_approver_is_an_author() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "lonelyshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "lonelyshire");
     DraftView draft = office.renamed();
     for (PersonId person : List.of(BEN, CAT)) {
       draft = office.changed(person, draft, PolicyEditingFixture.FIRST_NAME, "$1More $2");
@@ -215,8 +215,7 @@ class PolicyApprovalTest {
 
   @Test
   void never_with_a_validation_error_or_a_failing_example() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView draft = office.renamed();
     DraftView broken =
         office.draft(
@@ -232,8 +231,7 @@ class PolicyApprovalTest {
 
   @Test
   void from_a_template_and_compared_with_it() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     List<TemplateView> templates = office.casework().templates().all(office.user(ANN));
     assertEquals(InstallationFixture.TEXTS.templates().size(), templates.size());
     TemplateView first = templates.get(0);
@@ -249,7 +247,7 @@ class PolicyApprovalTest {
 
   @Test
   void with_a_warning_where_a_later_version_would_undo_it() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
     done(
@@ -281,8 +279,7 @@ class PolicyApprovalTest {
 
   @Test
   void and_confirms_its_interpretation_of_an_unclear_source_once() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     Rule read =
         office
             .casework()

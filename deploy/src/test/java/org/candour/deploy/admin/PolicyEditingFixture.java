@@ -1,5 +1,9 @@
 package org.candour.deploy.admin;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,7 +19,6 @@ import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.DraftView;
@@ -61,23 +64,37 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
 
   /** Opens a partnership from a template, with Ann, Ben and Cat as its business unit. */
   static PolicyEditingFixture begun(InstallationFixture own, String partnership) {
-    return begun(own, partnership, TemplateCatalogue.current("children"));
+    return begun(own, partnership, TemplateCatalogue.current("children").text());
   }
 
   /** The same, from the template of release 1.0.0. */
   static PolicyEditingFixture begunEarlier(InstallationFixture own, String partnership) {
-    return begun(own, partnership, TemplateCatalogue.edition("children", 1).orElseThrow());
+    return begun(own, partnership, TemplateCatalogue.edition("children", 1).orElseThrow().text());
+  }
+
+  /** The same, from a policy of one page. It is much quicker to edit than a real one. */
+  static PolicyEditingFixture small(InstallationFixture own, String partnership) {
+    return begun(own, partnership, smallPolicy());
+  }
+
+  static String smallPolicy() {
+    try (InputStream in =
+        PolicyEditingFixture.class.getResourceAsStream("/policy-editing/framework.yaml")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static PolicyEditingFixture begun(
-      InstallationFixture own, String partnership, PolicyText template) {
+      InstallationFixture own, String partnership, String template) {
     PolicyEditingFixture office =
         new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
     LocalDate today = LondonTime.dayOf(TODAY);
     ByteString text =
         ByteString.utf8(
             TemplateCatalogue.filled(
-                template.text(),
+                template,
                 new TemplateParameters(
                     office.partnership(), "Northshire", "england-and-wales", today)));
     Framework first = InstallationFixture.TEXTS.framework(text);

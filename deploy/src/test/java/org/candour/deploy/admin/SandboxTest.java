@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
@@ -31,19 +30,20 @@ import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.common.store.admin.SandboxPolicyRef;
 import org.candour.application.common.store.admin.SandboxRepository;
 import org.candour.application.common.store.admin.SandboxRow;
+import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.people.sandbox.SandboxService;
 import org.candour.application.people.sandbox.SandboxState;
 import org.candour.application.policy.DraftView;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.sql.Sql;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -58,28 +58,34 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SandboxTest {
   private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
   private static final PersonId HANNAH = new PersonId("hannah");
+  private static final PersonId MANAGER = new PersonId("business-manager");
+  private static final String NORTH = "northshire";
 
   private static InstallationFixture own;
 
   @BeforeAll
   static void start() throws Exception {
     own = InstallationFixture.create();
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(
-            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-    provisioner
-        .bundled()
-        .forEach(
-            partnership -> {
-              provisioner.open(partnership);
-              String post =
-                  provisioner.framework(partnership).businessUnitPosts().iterator().next();
-              String agency =
-                  provisioner.framework(partnership).agencies().keySet().iterator().next();
-              provisioner.appoint(
-                  partnership,
-                  List.of(InitialAppointment.ofPost(HANNAH, "Hannah Frost", agency, post)));
+    open(NORTH, ByteString.utf8(PolicyEditingFixture.smallPolicy()));
+  }
+
+  /** Opens a partnership with Hannah in its business unit. */
+  private static void open(String id, ByteString text) {
+    PartnershipId partnership = new PartnershipId(id);
+    Framework framework = InstallationFixture.TEXTS.framework(text);
+    own.store()
+        .inTransaction(
+            tx -> {
+              TenantProvisioner.open(tx, partnership, framework, text, NOW);
+              return true;
             });
+    String post = framework.businessUnitPosts().iterator().next();
+    String agency = framework.agencies().keySet().iterator().next();
+    new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW))
+        .appoint(
+            partnership,
+            List.of(InitialAppointment.ofPost(HANNAH, "Hannah Frost", agency, post)),
+            LondonTime.dayOf(NOW));
   }
 
   @AfterAll
@@ -112,6 +118,7 @@ class SandboxTest {
   @ParameterizedTest
   @MethodSource("partnerships")
   void has_a_holder_for_nearly_every_post_and_seat(String partnership) {
+    open(partnership, InstallationFixture.TEXTS.bundled().get(partnership));
     PartnershipId sandbox = done(sandboxing().begin(hannah(partnership)));
     assertTrue(sandbox.value().startsWith(partnership + "-sandbox"), sandbox.value());
     SandboxState state = sandboxing().enter(sandbox, HANNAH).orElseThrow();
@@ -134,46 +141,27 @@ class SandboxTest {
   @Test
   void goes_forward_by_its_own_clock_and_leaves_the_partnership_as_it_is() {
     SandboxService sandboxing = sandboxing();
-    PartnershipId sandbox = done(sandboxing.begin(hannah("kent")));
-    PersonId manager = new PersonId("partnership-manager");
-    assertTrue(sandboxing.actAs(sandbox, HANNAH, manager));
-    TenantUser user = new TenantUser(sandbox, manager);
-    assertInstanceOf(
-        Outcome.Done.class,
-        own.at(NOW)
-            .cases()
-            .refer(
-                user,
-                new ReferralCommand.Refer(
-                    "rapid-review",
-                    "county-council",
-                    Map.of("panel-notified", new Value.YesNo(true)),
-                    Map.of(
-                        "national-reference", new Value.Text("N-1"),
-                        "initial-assessment", new Value.Text("Words."))),
-                new CommandOptions(
-                    org.candour.domain.journal.EntryBasis.REPORT,
-                    Optional.of(new org.candour.domain.time.AtInstant(NOW)),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty())));
+    PartnershipId sandbox = done(sandboxing.begin(hannah(NORTH)));
+    assertTrue(sandboxing.actAs(sandbox, HANNAH, MANAGER));
+    TenantUser user = new TenantUser(sandbox, MANAGER);
+    refer(user, "Ida Quill");
     ListRows.WorkRow next = own.at(NOW).lists().work(user, false, 1).due().rows().get(0);
     assertFalse(next.overdue());
-    sandboxing.advanceToNextDeadline(sandbox, manager);
-    sandboxing.advanceToNextDeadline(sandbox, manager);
+    sandboxing.advanceToNextDeadline(sandbox, MANAGER);
+    sandboxing.advanceToNextDeadline(sandbox, MANAGER);
     SandboxState later = sandboxing.enter(sandbox, HANNAH).orElseThrow();
     assertTrue(later.now().isAfter(next.dueBefore()), later::toString);
     assertTrue(own.at(NOW).lists().work(user, false, 1).due().rows().get(0).overdue());
     sandboxing.advanceClock(sandbox, 7);
     LocalDate day = LondonTime.dayOf(sandboxing.enter(sandbox, HANNAH).orElseThrow().now());
     assertEquals(LondonTime.dayOf(later.now()).plusDays(7), day);
-    TenantUser real = new TenantUser(new PartnershipId("kent"), HANNAH);
+    TenantUser real = new TenantUser(new PartnershipId(NORTH), HANNAH);
     assertEquals(List.of(), own.at(NOW).lists().work(real, false, 1).due().rows());
   }
 
   @Test
   void is_only_for_its_partnerships_users_who_act_as_other_people_there() {
-    PartnershipId sandbox = done(sandboxing().begin(hannah("stockport")));
+    PartnershipId sandbox = done(sandboxing().begin(hannah(NORTH)));
     PersonId eve = new PersonId("eve");
     assertEquals(Optional.empty(), sandboxing().enter(sandbox, eve));
     assertFalse(sandboxing().actAs(sandbox, eve, new PersonId("anybody")));
@@ -181,16 +169,16 @@ class SandboxTest {
     assertEquals(
         Optional.empty(),
         own.at(NOW).partnerships().resolveCaller(new TenantUser(sandbox, HANNAH)));
-    assertEquals(Optional.empty(), sandboxing().enter(new PartnershipId("stockport"), HANNAH));
+    assertEquals(Optional.empty(), sandboxing().enter(new PartnershipId(NORTH), HANNAH));
   }
 
   @Test
   void is_begun_again_as_a_new_one() {
-    PartnershipId first = done(sandboxing().begin(hannah("dudley")));
-    PartnershipId second = done(sandboxing().begin(hannah("dudley")));
+    PartnershipId first = done(sandboxing().begin(hannah(NORTH)));
+    PartnershipId second = done(sandboxing().begin(hannah(NORTH)));
     assertNotEquals(first, second);
     assertEquals(
-        Optional.of(second), sandboxing().of(new PartnershipId("dudley")).map(SandboxRow::sandbox));
+        Optional.of(second), sandboxing().of(new PartnershipId(NORTH)).map(SandboxRow::sandbox));
   }
 
   private static DraftView draft(Caller caller, PolicyDraftCommand command) {
@@ -209,7 +197,7 @@ class SandboxTest {
 
   @Test
   void uses_the_last_saved_draft_and_never_an_invalid_one() {
-    Caller hannah = hannah("stockport");
+    Caller hannah = hannah(NORTH);
     DraftView begun =
         draft(hannah, new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     String text = begun.policy().text();
@@ -234,7 +222,7 @@ class SandboxTest {
         named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), sandboxPolicy);
     assertEquals("Tried in a sandbox", inside.framework().name());
 
-    DraftView worse = written(hannah, saved, named.replaceFirst("(?m)^bodies:", "boddies:"));
+    DraftView worse = written(hannah, saved, named.replaceFirst("(?m)^posts:", "possts:"));
     Outcome<PartnershipId> refused = sandboxing().begin(hannah, worse.draft().id());
     assertFalse(
         assertInstanceOf(Outcome.Refused.class, refused, refused::toString).reasons().isEmpty());
@@ -246,9 +234,9 @@ class SandboxTest {
 
   @Test
   void is_refused_with_a_message_to_a_closed_partnership() {
-    close("kent", 1, true);
-    Outcome<PartnershipId> begun = sandboxing().begin(hannah("kent"));
-    close("kent", 2, false);
+    close(NORTH, 1, true);
+    Outcome<PartnershipId> begun = sandboxing().begin(hannah(NORTH));
+    close(NORTH, 2, false);
     assertEquals(new Outcome.Refused<PartnershipId>(List.of(Caller.CLOSED)), begun);
   }
 
@@ -265,7 +253,7 @@ class SandboxTest {
 
   @Test
   void cannot_be_entered_once_it_is_closed() {
-    Caller hannah = hannah("mk-together");
+    Caller hannah = hannah(NORTH);
     PartnershipId sandbox = done(sandboxing().begin(hannah));
     assertTrue(sandboxing().close(hannah));
     assertEquals(Optional.empty(), sandboxing().enter(sandbox, HANNAH));
@@ -274,31 +262,20 @@ class SandboxTest {
     assertNotEquals(sandbox, done(sandboxing().begin(hannah)));
   }
 
-  /** Opens a sandbox, and refers a case that holds the name, with a private note on it. */
-  private static PartnershipId withCaseAbout(String name) {
-    PartnershipId sandbox = done(sandboxing().begin(hannah("kent")));
-    TenantUser manager = new TenantUser(sandbox, new PersonId("partnership-manager"));
+  private static String refer(TenantUser user, String name) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
-            "rapid-review",
-            "county-council",
-            Map.of("panel-notified", new Value.YesNo(true)),
-            Map.of(
-                "national-reference",
-                new Value.Text("N-1"),
-                "initial-assessment",
-                new Value.Text(name)));
-    CommandOptions reported =
-        new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(new AtInstant(NOW)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-    String reference =
-        ((Outcome.Done<CaseView>) own.at(NOW).cases().refer(manager, referral, reported))
-            .result()
-            .reference();
+            "rapid-review", "council", Map.of("child-name", new Value.Text(name)), Map.of());
+    return PolicyEditingFixture.done(
+            own.at(NOW).cases().refer(user, referral, CommandOptions.now()))
+        .reference();
+  }
+
+  /** Opens a sandbox, and refers a case that holds the name, with a private note on it. */
+  private static PartnershipId withCaseAbout(String name) {
+    PartnershipId sandbox = done(sandboxing().begin(hannah(NORTH)));
+    TenantUser manager = new TenantUser(sandbox, MANAGER);
+    String reference = refer(manager, name);
     assertThat(
             own.at(NOW)
                 .notes()
@@ -335,13 +312,13 @@ class SandboxTest {
 
   @Test
   void loses_its_personal_data_when_it_is_closed_and_so_do_earlier_ones() {
-    PartnershipId kent = new PartnershipId("kent");
+    PartnershipId north = new PartnershipId(NORTH);
     List<PartnershipId> sandboxes = List.of(withCaseAbout("Ida Quill"), withCaseAbout("Ada Quill"));
-    int real = personalRows(kent);
+    int real = personalRows(north);
     sandboxes.forEach(own.at(NOW).erasureCleanup()::run);
     assertThat(sandboxes).as("while they are open").allMatch(sandbox -> personalRows(sandbox) > 0);
 
-    assertTrue(sandboxing().close(hannah("kent")));
+    assertTrue(sandboxing().close(hannah(NORTH)));
     for (PartnershipId sandbox : sandboxes) {
       assertThat(personalRows(sandbox)).isZero();
       assertThat(
@@ -349,7 +326,7 @@ class SandboxTest {
                   .faults())
           .isEmpty();
     }
-    assertThat(personalRows(kent)).isPositive().isEqualTo(real);
+    assertThat(personalRows(north)).isPositive().isEqualTo(real);
   }
 
   @Test
@@ -357,7 +334,7 @@ class SandboxTest {
     PartnershipId sandbox = withCaseAbout("Ida Quill");
     own.store()
         .inTransaction(
-            tx -> tx.repository(SandboxRepository.class).close(new PartnershipId("kent")));
+            tx -> tx.repository(SandboxRepository.class).close(new PartnershipId(NORTH)));
     assertThat(personalRows(sandbox)).isPositive();
     own.at(NOW).erasureCleanup().run(sandbox);
     assertThat(personalRows(sandbox)).isZero();

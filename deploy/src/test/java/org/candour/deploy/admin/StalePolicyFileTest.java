@@ -56,7 +56,7 @@ class StalePolicyFileTest {
 
   @Test
   void keeps_in_a_draft_what_others_changed_whatever_it_is_called() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northfile");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northfile");
     DraftView taken = office.begun(office.inForce());
     String file = taken.policy().text();
     DraftView view = office.changed(BEN, taken, SCHOOLS, "All schools");
@@ -84,7 +84,7 @@ class StalePolicyFileTest {
   /** The form shows the newest text, and a user pastes their outdated copy over it. */
   @Test
   void keeps_what_others_changed_also_where_it_is_pasted() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "westfile");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "westfile");
     DraftView taken = office.begun(office.inForce());
     String old = taken.policy().text();
     DraftView view = office.changed(BEN, taken, SCHOOLS, "All schools");
@@ -121,7 +121,7 @@ class StalePolicyFileTest {
 
   @Test
   void does_not_show_the_approver_what_an_earlier_version_changed() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "midfile");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "midfile");
     String file = office.begun(office.inForce()).policy().text();
     String old = InstallationFixture.TEXTS.framework(ByteString.utf8(file)).changes();
     PolicyVersionCommand.ProposeText proposed =
@@ -134,7 +134,7 @@ class StalePolicyFileTest {
 
   @Test
   void is_refused_for_its_day_where_another_version_begins_then() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "eastfile");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "eastfile");
     DraftView first = office.begun(office.inForce());
     String file = first.policy().text().replace(SCHOOLS, "All schools");
     office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), FEBRUARY);
@@ -147,7 +147,7 @@ class StalePolicyFileTest {
 
   @Test
   void is_proposed_on_the_version_before_it_and_leaves_nothing_behind_where_it_is_refused() {
-    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "southfile");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "southfile");
     DraftView first = office.begun(office.inForce());
     String file = first.policy().text();
     office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), TOMORROW);
