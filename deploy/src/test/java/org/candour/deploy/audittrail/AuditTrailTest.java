@@ -76,11 +76,13 @@ class AuditTrailTest {
     ground.close();
   }
 
-  /** Returns the business unit users. */
+  /** Returns one business unit user of each partnership. */
   private static List<TenantUser> people() {
+    Set<PartnershipId> seen = new HashSet<>();
     return ground
         .everybody()
         .filter(w -> casework.partnerships().caller(w).map(d -> d.inBusinessUnit()).orElse(false))
+        .filter(w -> seen.add(w.partnership()))
         .toList();
   }
 

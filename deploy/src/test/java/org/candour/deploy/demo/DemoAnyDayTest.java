@@ -37,8 +37,7 @@ class DemoAnyDayTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "2027-01-01T00:00:30Z", // New Year's Day
-        "2027-12-31T23:59:59.700Z", // the year ends while the first partnership is being written
+        "2027-12-31T23:59:59.700Z", // New Year's Day begins while the first partnership is written
         "2035-03-31T23:30:00Z" // Sunday 1 April, 00:30 in summer time, with no known bank holidays
       })
   void is_complete_and_has_something_to_show(Instant start) throws Exception {

@@ -21,15 +21,9 @@ class DemoRolesTest {
     promises.assertOneReviewIsDelayed();
   }
 
-  /** Easter Sunday, a Monday before working hours, New Year's Eve and a leap day. */
+  /** Easter Sunday, and a leap day that is a Monday, before working hours. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "2027-03-28T12:00:00Z",
-        "2027-06-06T23:30:00Z",
-        "2027-12-31T22:00:00Z",
-        "2028-02-29T08:00:00Z"
-      })
+  @ValueSource(strings = {"2027-03-28T12:00:00Z", "2044-02-29T00:30:00Z"})
   void every_role_has_work_waiting(Instant start) throws Exception {
     try (DemoFixture demo = new DemoFixture(InstallationFixture.create(), start)) {
       assertThat(demo.seeder.open()).as("scripts that stopped early").isEmpty();

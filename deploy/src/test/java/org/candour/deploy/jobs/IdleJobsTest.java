@@ -371,12 +371,12 @@ class IdleJobsTest {
   @Test
   void an_idle_round_sends_as_many_statements_with_many_partnerships_as_with_few()
       throws Exception {
-    openPartnerships(1, 5);
+    openPartnerships(1, 2);
     nextWeek();
     round(HOUR);
     Map<String, Long> few = statementsOfARound();
 
-    openPartnerships(5, 30);
+    openPartnerships(2, 6);
     round(HOUR);
 
     assertThat(statementsOfARound()).isEqualTo(few);

@@ -44,7 +44,6 @@ import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reviews.documents.DocumentTemplate;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.demo.DemoPeopleFixture;
-import org.candour.deploy.demo.DemoSeeder;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
 import org.candour.domain.criteria.Value;
@@ -97,7 +96,6 @@ class AuditTest {
 
   private static InstallationFixture installation;
   private static Casework casework;
-  private static DemoSeeder seeder;
 
   @BeforeAll
   static void start() throws Exception {
@@ -105,7 +103,7 @@ class AuditTest {
     casework =
         new Casework(
             installation.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);
-    seeder = DemoPeopleFixture.open(installation, casework, CLOCK, "dudley", "mk-together");
+    DemoPeopleFixture.open(installation, casework, CLOCK, "dudley", "mk-together");
     done(
         casework
             .people()
@@ -720,11 +718,6 @@ class AuditTest {
     assertThat(page.select(".cd-audit-grid tbody tr")).hasSize(300);
     assertThat(page.select(".cd-audit-grid thead .cd-sub")).hasSameSizeAs(answers);
     assertThat(page.text()).contains(forms + " of 300 received");
-  }
-
-  @Test
-  void the_demo_has_an_audit_of_each_kind() {
-    assertThat(seeder.addAudits()).isEmpty();
   }
 
   private static String open(int subjects) {

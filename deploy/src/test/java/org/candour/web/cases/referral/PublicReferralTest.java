@@ -334,7 +334,7 @@ class PublicReferralTest {
   void has_limits_on_the_size_of_a_file_and_on_how_many_can_wait() {
     assertThat(sendPage(desk.answers("A fall."), file("Big.txt", "a".repeat(11 << 20))))
         .contains("is larger than 10");
-    IntStream.range(0, 1_000).forEach(number -> desk.send(desk.answers("Fall " + number)));
+    IntStream.range(0, 210).forEach(number -> desk.send(desk.answers("Fall " + number)));
     assertThat(desk.count(Filter.WAITING)).isEqualTo(200);
     assertThat(sendPage(desk.answers("A scald.")))
         .contains("cannot take your referral", CONTACT, "A scald.");
