@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.candour.config.BundledFrameworks;
 import org.candour.deploy.launch.DemoSignInClient;
@@ -53,15 +52,7 @@ class PolicyCommandIT {
   }
 
   private TestApiClient client(String with) {
-    TestApiClient nobody =
-        new TestApiClient(api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    String description =
-        nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
-    return new TestApiClient(api(), Optional.of(with), new ServedOpenApiSchemas(description));
-  }
-
-  private URI api() {
-    return service.resolve("/api");
+    return TestApiClient.of(service.resolve("/api"), with);
   }
 
   private String file(String name, String content) throws IOException {

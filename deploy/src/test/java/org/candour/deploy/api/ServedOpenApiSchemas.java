@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -14,7 +16,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** The schemas of the OpenAPI specification that the service serves. */
 public final class ServedOpenApiSchemas {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Map<String, ServedOpenApiSchemas> PARSED = new ConcurrentHashMap<>();
+  private static final Map<URI, ServedOpenApiSchemas> PARSED = new ConcurrentHashMap<>();
 
   private final JsonNode components;
   private final Map<String, Schema> compiled = new ConcurrentHashMap<>();
@@ -24,13 +26,19 @@ public final class ServedOpenApiSchemas {
     this.components = JSON.valueToTree(document).path("components");
   }
 
-  /** Parses each description once. */
-  static ServedOpenApiSchemas of(String description) {
-    return PARSED.computeIfAbsent(description, ServedOpenApiSchemas::new);
+  /** Fetches and parses the specification of the API at this URL, once. */
+  public static ServedOpenApiSchemas at(URI api) {
+    return PARSED.computeIfAbsent(api, ServedOpenApiSchemas::fetch);
+  }
+
+  private static ServedOpenApiSchemas fetch(URI api) {
+    TestApiClient anonymous =
+        new TestApiClient(api, Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    return new ServedOpenApiSchemas(anonymous.get("/openapi").expectStatus(200).whole().body());
   }
 
   /** Validates a response against the named schema and returns the errors. */
-  List<String> validate(String schema, JsonNode answer) {
+  public List<String> validate(String schema, JsonNode answer) {
     return compiled.computeIfAbsent(schema, this::compile).validate(answer).stream()
         .map(Object::toString)
         .sorted()

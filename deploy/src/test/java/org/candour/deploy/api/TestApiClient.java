@@ -34,6 +34,11 @@ public final class TestApiClient {
     this.schemas = schemas;
   }
 
+  /** Returns a client that validates against the specification which this API serves. */
+  public static TestApiClient of(URI api, String token) {
+    return new TestApiClient(api, Optional.of(token), ServedOpenApiSchemas.at(api));
+  }
+
   /** An HTTP response with its status, headers and parsed body. */
   public record ApiResponse(int status, HttpResponse<String> whole, JsonNode body) {
     public String header(String name) {

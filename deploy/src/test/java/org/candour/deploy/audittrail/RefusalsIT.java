@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.util.Optional;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.SharedService;
@@ -21,16 +19,10 @@ class RefusalsIT {
 
   private static TestApiClient as(String partnership, String person) throws Exception {
     URI service = SharedService.get().baseUrl();
-    URI api = service.resolve("/api");
-    TestApiClient nobody =
-        new TestApiClient(api, Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    ServedOpenApiSchemas schemas =
-        new ServedOpenApiSchemas(
-            nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body());
     String token =
         DemoSignInClient.of(HttpClient.newHttpClient(), service)
             .token(new DemoSignInClient.Person(partnership, person));
-    return new TestApiClient(api, Optional.of(token), schemas);
+    return TestApiClient.of(service.resolve("/api"), token);
   }
 
   @Test

@@ -9,12 +9,10 @@ import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import org.candour.api.common.json.ApiVersionFallbacks;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.CommandRun;
 import org.candour.domain.time.LondonTime;
@@ -33,17 +31,12 @@ class AccountChangeIT {
   private static final String[] NEWEST = {ApiVersionFallbacks.HEADER, "2026-12-26"};
 
   private final ProductionLikeService service;
-  private final ServedOpenApiSchemas schemas;
   private final TestApiClient businessUnit;
   private final String first = "invited-first-" + UUID.randomUUID();
   private final String second = "invited-second-" + UUID.randomUUID();
 
   AccountChangeIT(ProductionLikeService service) throws GeneralSecurityException {
     this.service = service;
-    TestApiClient anonymous =
-        new TestApiClient(
-            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    schemas = new ServedOpenApiSchemas(anonymous.get("/openapi").expectStatus(200).whole().body());
     businessUnit = client(ProductionLikeService.OPERATOR);
   }
 
@@ -56,8 +49,7 @@ class AccountChangeIT {
   }
 
   private TestApiClient client(String account) throws GeneralSecurityException {
-    return new TestApiClient(
-        service.api(), Optional.of(token(account).signedBy(service.issuer().key())), schemas);
+    return TestApiClient.of(service.api(), token(account).signedBy(service.issuer().key()));
   }
 
   private JsonNode record(String entry) {

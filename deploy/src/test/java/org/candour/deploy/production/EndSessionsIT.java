@@ -7,9 +7,7 @@ import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.Polling;
 import org.candour.domain.time.LondonTime;
@@ -26,20 +24,14 @@ class EndSessionsIT {
   private static final String PAGES = "/p/" + ProductionLikeService.PARTNERSHIP;
 
   private final ProductionLikeService service;
-  private final ServedOpenApiSchemas schemas;
   private final String person = "invited-" + UUID.randomUUID();
 
   EndSessionsIT(ProductionLikeService service) {
     this.service = service;
-    TestApiClient anonymous =
-        new TestApiClient(
-            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    schemas = new ServedOpenApiSchemas(anonymous.get("/openapi").expectStatus(200).whole().body());
   }
 
   private TestApiClient client(TestJwtBuilder token) throws GeneralSecurityException {
-    return new TestApiClient(
-        service.api(), Optional.of(token.signedBy(service.issuer().key())), schemas);
+    return TestApiClient.of(service.api(), token.signedBy(service.issuer().key()));
   }
 
   private TestJwtBuilder account(String id) {

@@ -7,10 +7,8 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 import org.candour.api.common.json.ApiVersionFallbacks;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +28,6 @@ class InvitedAddressIT {
   private static final String ACCEPT = "I am Jo Hartley";
 
   private final ProductionLikeService service;
-  private final ServedOpenApiSchemas schemas;
   private final TestApiClient businessUnit;
   private final String invitedAddress =
       "jo." + UUID.randomUUID().toString().substring(0, 8) + "@school.example";
@@ -38,10 +35,6 @@ class InvitedAddressIT {
 
   InvitedAddressIT(ProductionLikeService service) throws GeneralSecurityException {
     this.service = service;
-    TestApiClient anonymous =
-        new TestApiClient(
-            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    schemas = new ServedOpenApiSchemas(anonymous.get("/openapi").expectStatus(200).whole().body());
     businessUnit = client(service.issuer().draft(ProductionLikeService.OPERATOR));
     link =
         linkIn(
@@ -56,8 +49,7 @@ class InvitedAddressIT {
   }
 
   private TestApiClient client(TestJwtBuilder account) throws GeneralSecurityException {
-    return new TestApiClient(
-        service.api(), Optional.of(account.signedBy(service.issuer().key())), schemas);
+    return TestApiClient.of(service.api(), account.signedBy(service.issuer().key()));
   }
 
   private TestJwtBuilder account(String email, boolean verified) {

@@ -21,12 +21,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.candour.application.common.crypto.Secret;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.RunningService;
@@ -54,13 +52,7 @@ class RealServiceIT {
   }
 
   private TestApiClient with(String token) {
-    TestApiClient nobody =
-        new TestApiClient(
-            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    String description =
-        nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
-    return new TestApiClient(
-        service.api(), Optional.of(token), new ServedOpenApiSchemas(description));
+    return TestApiClient.of(service.api(), token);
   }
 
   // --- authentication ---
