@@ -28,6 +28,7 @@ import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.launch.SeededDemo;
 import org.candour.proof.TreeHeadDirectory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -43,13 +44,14 @@ class BackupCommandIT {
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final Path folder = Path.of("target/it", "backup-" + UUID.randomUUID());
-  private final Path home = folder.resolve("home");
+  private final Path home = SeededDemo.copy("backed-up");
   private final Path other = folder.resolve("other-home");
   private final Path backup = folder.resolve("backup");
 
   @Test
   void back_up_a_running_service_and_restore_to_an_empty_directory_where_the_audit_trail_continues()
       throws Exception {
+    Files.createDirectories(folder);
     List<String> before;
     String erased;
     String later;

@@ -36,6 +36,9 @@ public final class JavaCommand {
                   "-XX:InlineSmallCode=1000"))
           .toList();
 
+  /** The home of the Java that runs the tests. */
+  static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));
+
   private JavaCommand() {}
 
   /**
@@ -44,13 +47,13 @@ public final class JavaCommand {
    * trace when it loads a class during shutdown.
    */
   public static List<String> start() {
-    return with(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    return with(THIS_JAVA, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
   }
 
   /** Uses the tests' temporary directory, because the checkout may be inside the system's. */
-  static List<String> with(List<String> options) {
+  static List<String> with(Path javaHome, List<String> options) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(javaHome.resolve("bin/java").toString());
     command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
     command.addAll(options);
     return command;

@@ -1,5 +1,7 @@
 package org.candour.deploy.launch;
 
+import com.sun.tools.attach.AttachNotSupportedException;
+import com.sun.tools.attach.VirtualMachine;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -109,7 +112,17 @@ public final class RunningService implements AutoCloseable {
   /** Returns as soon as the first page has been served, when a new demo is still being seeded. */
   public static RunningService launch(
       Path dist, Path home, int port, Map<String, String> environment, List<String> options) {
-    List<String> words = JavaCommand.with(options);
+    return launch(JavaCommand.THIS_JAVA, dist, home, port, environment, options);
+  }
+
+  static RunningService launch(
+      Path javaHome,
+      Path dist,
+      Path home,
+      int port,
+      Map<String, String> environment,
+      List<String> options) {
+    List<String> words = JavaCommand.with(javaHome, options);
     words.add("-Dcandour.home=" + home);
     words.add("-Dcandour.port=" + port);
     words.add("-jar");
@@ -158,6 +171,21 @@ public final class RunningService implements AutoCloseable {
       return log.toString();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the lines that it has printed. */
+  List<String> output() {
+    return List.copyOf(said);
+  }
+
+  /** Returns its system properties, which include the keys that a demo generates at each start. */
+  public Properties systemProperties() throws IOException, AttachNotSupportedException {
+    VirtualMachine jvm = VirtualMachine.attach(Long.toString(process.pid()));
+    try {
+      return jvm.getSystemProperties();
+    } finally {
+      jvm.detach();
     }
   }
 
