@@ -30,11 +30,6 @@ public final class ContainerBootstrapListener implements TestExecutionListener {
   private static final ProcessScopedResource<Bootstrap> BOOTSTRAP =
       new ProcessScopedResource<>(ContainerBootstrapListener::bootstrap);
 
-  /** Returns a setting that the server was given. */
-  public static String setting(String name) {
-    return BOOTSTRAP.get().applicationProperties().get(name);
-  }
-
   @Override
   public void executionStarted(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof ClassSource source

@@ -1,4 +1,4 @@
-package org.candour.deploy.api;
+package org.candour.deploy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,28 +22,25 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.candour.api.people.auth.TokenIssuer;
-import org.candour.deploy.container.ApplicationWar;
-import org.candour.deploy.container.ContainerBootstrapListener;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.api.WordXml;
 import org.candour.deploy.launch.Polling;
+import org.candour.deploy.launch.SharedService;
 import org.candour.deploy.launch.TestClock;
 import org.candour.domain.tenancy.PersonId;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.arquillian.test.api.ArquillianResource;
-import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayName("The REST API as a client sees it")
-@ExtendWith(ArquillianExtension.class)
 class ApiIT {
   private static final String MK = "/partnerships/mk-together";
   private static final String DUDLEY = "/partnerships/dudley";
@@ -51,32 +48,19 @@ class ApiIT {
   private static final String ANSWER_TAG = "Candour-Answer-Tag";
   private static final String[] GZIP = {"Accept-Encoding", "gzip"};
 
-  @ArquillianResource private URI application;
+  private static URI api;
+  private static Properties settings;
+  private static ServedOpenApiSchemas schemas;
 
-  private ServedOpenApiSchemas schemas;
-  private TestApiClient team;
-  private TestApiClient scrutineer;
-  private TestApiClient dudley;
+  private final TestApiClient team = as("grace-adeyemi");
+  private final TestApiClient scrutineer = as("imran-qureshi");
+  private final TestApiClient dudley = as("angela-dunn");
 
-  @Deployment(testable = false)
-  public static WebArchive application() {
-    return ApplicationWar.with();
-  }
-
-  @BeforeEach
-  void signIn() {
-    TestApiClient nobody =
-        new TestApiClient(api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
-    schemas =
-        ServedOpenApiSchemas.of(
-            nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body());
-    team = as("grace-adeyemi");
-    scrutineer = as("imran-qureshi");
-    dudley = as("angela-dunn");
-  }
-
-  private URI api() {
-    return application.resolve("api");
+  @BeforeAll
+  static void connect() throws Exception {
+    api = SharedService.get().baseUrl().resolve("/api");
+    settings = SharedService.get().systemProperties();
+    schemas = ServedOpenApiSchemas.at(api);
   }
 
   private TestApiClient as(String person) {
@@ -84,15 +68,15 @@ class ApiIT {
   }
 
   private TestApiClient with(Optional<String> token) {
-    return new TestApiClient(api(), token, schemas);
+    return new TestApiClient(api, token, schemas);
   }
 
   private static String issuer() {
-    return ContainerBootstrapListener.setting("mp.jwt.verify.issuer");
+    return settings.getProperty("mp.jwt.verify.issuer");
   }
 
   private static String token(String person, String issuer, String audience, Instant when) {
-    return new TokenIssuer(ContainerBootstrapListener.setting(KEY), issuer, audience)
+    return new TokenIssuer(settings.getProperty(KEY), issuer, audience)
         .issue(new PersonId(person), when);
   }
 
@@ -695,8 +679,7 @@ class ApiIT {
     String hmac = base64("{\"alg\":\"HS256\",\"typ\":\"JWT\"}") + "." + parts[1];
     Mac mac = Mac.getInstance("HmacSHA256");
     byte[] publicKey =
-        ContainerBootstrapListener.setting("mp.jwt.verify.publickey")
-            .getBytes(StandardCharsets.UTF_8);
+        settings.getProperty("mp.jwt.verify.publickey").getBytes(StandardCharsets.UTF_8);
     mac.init(new SecretKeySpec(publicKey, "HmacSHA256"));
     String signed =
         Base64.getUrlEncoder()
@@ -1011,7 +994,7 @@ class ApiIT {
 
   @Test
   void a_response_with_a_secret_is_not_compressed() {
-    String told = "{'address': 'https://secret.example.org/told'}";
+    String told = "{'address': 'https://secret.example.org/told', 'kinds': ['case-referred']}";
     TestApiClient.ApiResponse made =
         dudley.post(DUDLEY + "/callbacks", told, GZIP).expectStatus(201);
     String callback = made.body().at("/made/callback").asText();
@@ -1618,9 +1601,17 @@ class ApiIT {
                     + "'}")
             .expectStatus(403);
     assertTrue(self.reasons().contains("You cannot give yourself a role"), self::reasons);
+    JsonNode held = appointmentsOf(dudley.get(DUDLEY + "/people").body(), "sunita-bains");
     endAppointmentInDudley("sunita-bains").expectStatus(200);
     TestApiClient.ApiResponse last = endAppointmentInDudley("angela-dunn").expectStatus(422);
     assertTrue(last.reasons().contains("no one in the business unit"), last::reasons);
+
+    // Other tests on this demo need her.
+    people(
+            dudley,
+            "{'do':'appoint','person':'sunita-bains','kind':'post','agency':%s,'post':%s,'from':'%s'}"
+                .formatted(held.path("agency"), held.path("post"), today()))
+        .expectStatus(200);
   }
 
   private TestApiClient.ApiResponse endAppointmentInDudley(String person) {
