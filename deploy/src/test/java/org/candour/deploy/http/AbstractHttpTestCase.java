@@ -3,17 +3,30 @@ package org.candour.deploy.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.deploy.browser.BrowserTest;
+import org.candour.deploy.launch.SharedService;
 import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.Tag;
 
 /** The base class of HTTP-level tests, which call the shared running service without a browser. */
 @Tag("http")
-abstract class AbstractHttpTestCase extends BrowserTest {
+abstract class AbstractHttpTestCase {
   static final String MK = "/partnerships/mk-together";
+
+  private static final Map<String, RawHttpUser> SIGNED_IN = new ConcurrentHashMap<>();
+
+  static URI baseUrl() {
+    return SharedService.get().baseUrl();
+  }
+
+  static String log() {
+    return SharedService.get().log();
+  }
 
   static RawHttpResponse raw(String head) {
     return RawHttpResponse.send(baseUrl(), head, "");
@@ -21,7 +34,15 @@ abstract class AbstractHttpTestCase extends BrowserTest {
 
   /** Returns a client signed in as a business unit member. */
   static RawHttpUser businessUnit() {
-    return RawHttpUser.signedIn(baseUrl(), "grace-adeyemi");
+    return as("grace-adeyemi");
+  }
+
+  /**
+   * Returns a client in the session that all tests share for this person. A test that ends its
+   * session needs {@link RawHttpUser#signedIn} instead.
+   */
+  static RawHttpUser as(String person) {
+    return SIGNED_IN.computeIfAbsent(person, id -> RawHttpUser.signedIn(baseUrl(), id)).copy();
   }
 
   static void assertPage(int status, RawHttpResponse answer) {

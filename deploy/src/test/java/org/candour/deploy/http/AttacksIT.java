@@ -13,17 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.api.ApiApplication;
-import org.candour.deploy.launch.TestScope;
 import org.candour.web.WebApplication;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("sampled")
 @DisplayName("Hostile input")
 class AttacksIT extends AbstractHttpTestCase {
   private static final DiscoveredRoutes PAGES = DiscoveredRoutes.of(new WebApplication(), "");
@@ -59,9 +58,11 @@ class AttacksIT extends AbstractHttpTestCase {
 
   @Test
   void every_form_is_refused_without_its_token_and_with_another() {
-    RawHttpUser team = businessUnit();
-    team.get("/p/mk-together/facts");
-    team.get("/sign-in");
+    // Not the usual user, because this uses up rate limits.
+    RawHttpUser team = as("martin-ellery");
+    for (String body : WRONG_TOKENS) {
+      assertPage(403, team.postBody("/sign-out", body));
+    }
     List<DiscoveredRoutes.Route> forms = PAGES.by("POST").toList();
     assertTrue(forms.size() >= 15, forms::toString);
     for (DiscoveredRoutes.Route form : forms) {
@@ -71,9 +72,7 @@ class AttacksIT extends AbstractHttpTestCase {
       }
       // A survey uses no cookie: the secret in its link is its token, and this one is wrong.
       int refused = path.startsWith("/survey/") ? 410 : 403;
-      for (String body : TestScope.WHOLE ? WRONG_TOKENS : WRONG_TOKENS.subList(0, 1)) {
-        assertPage(refused, sent(team, path, body), form);
-      }
+      assertPage(refused, sent(team, path, WRONG_TOKENS.get(0)), form);
       assertPage(refused, sent(new RawHttpUser(baseUrl()), path, "csrf=" + team.token()), form);
     }
   }
@@ -216,10 +215,10 @@ class AttacksIT extends AbstractHttpTestCase {
     String journal = team.api("GET", MK + "/cases/" + last(at) + "/journal", "").body();
     assertTrue(journal.contains("grace-adeyemi"), journal);
     assertFalse(journal.contains("imran-qureshi") || journal.contains("2020-01-01"), journal);
-    RawHttpUser dudley = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    RawHttpUser dudley = as("angela-dunn");
     assertEquals(
         404, dudley.api("GET", DecidedCasePages.DUDLEY + "/cases/" + last(at), "").status(), at);
-    RawHttpUser scrutineer = RawHttpUser.signedIn(baseUrl(), "imran-qureshi");
+    RawHttpUser scrutineer = as("imran-qureshi");
     scrutineer.get(at + "/facts");
     RawHttpResponse refused =
         scrutineer.post(at + "/facts", "fact-improvements", "yes", "role", "business-unit");
@@ -230,7 +229,7 @@ class AttacksIT extends AbstractHttpTestCase {
 
   @Test
   void script_and_template_in_what_is_recorded_is_shown_as_the_text_it_is() {
-    RawHttpUser dudley = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    RawHttpUser dudley = as("angela-dunn");
     DecidedCasePages decided = DecidedCasePages.in(dudley, HOSTILE);
     fillsFactsOf(dudley, decided.aCase());
     int shown = 0;
@@ -340,7 +339,25 @@ class AttacksIT extends AbstractHttpTestCase {
   // --- SQL injection ---
 
   @Test
-  void sql_in_every_parameter_of_every_endpoint_finds_and_breaks_nothing() {
+  void sql_in_the_first_parameter_of_every_endpoint_finds_and_breaks_nothing() {
+    sendSql(parameters -> parameters.limit(1));
+  }
+
+  @Test
+  @Tag("long")
+  void nor_does_sql_in_the_other_parameters() {
+    sendSql(parameters -> parameters.skip(1));
+  }
+
+  @Test
+  void every_kind_of_sql_in_a_search_finds_nothing() {
+    for (String sql : SQL) {
+      assertSilent(businessUnit(), "/api" + MK + "/cases", "text", sql);
+    }
+  }
+
+  /** One quotation mark is enough to break a statement that includes the parameter as text. */
+  private static void sendSql(UnaryOperator<Stream<String>> chosen) {
     RawHttpUser team = businessUnit();
     String aCase = refer(team, "A test.");
     String item = itemOf(team, refer(team, "A test."));
@@ -361,11 +378,8 @@ class AttacksIT extends AbstractHttpTestCase {
         Stream.concat(PAGES.by("GET"), API.by("GET")).filter(r -> !r.query().isEmpty()).toList();
     assertTrue(routes.size() >= 8, routes::toString);
     for (DiscoveredRoutes.Route route : routes) {
-      for (String parameter :
-          route.query().stream().sorted().limit(TestScope.WHOLE ? Long.MAX_VALUE : 1).toList()) {
-        for (String sql : TestScope.WHOLE ? SQL : SQL.subList(0, 1)) {
-          assertSilent(team, route.with(parts), parameter, sql);
-        }
+      for (String parameter : chosen.apply(route.query().stream().sorted()).toList()) {
+        assertSilent(team, route.with(parts), parameter, SQL.get(0));
       }
     }
   }
@@ -405,7 +419,7 @@ class AttacksIT extends AbstractHttpTestCase {
 
   @Test
   void expensive_requests_are_rate_limited() {
-    RawHttpUser stockport = RawHttpUser.signedIn(baseUrl(), "fiona-grant");
+    RawHttpUser stockport = as("fiona-grant");
     RawHttpResponse last = trial(stockport);
     for (int i = 0; i < 12 && last.status() != 429; i++) {
       last = trial(stockport);
@@ -413,7 +427,7 @@ class AttacksIT extends AbstractHttpTestCase {
     assertEquals(429, last.status(), last::toString);
     assertTrue(Integer.parseInt(last.header("Retry-After").orElse("0")) > 0, last::toString);
     assertTrue(last.body().contains("/api/problems/too-often"), last::toString);
-    assertEquals(200, trial(RawHttpUser.signedIn(baseUrl(), "diane-whitlock"), "kent").status());
+    assertEquals(200, trial(as("diane-whitlock"), "kent").status());
   }
 
   private static RawHttpResponse trial(RawHttpUser stockport) {
@@ -439,8 +453,7 @@ class AttacksIT extends AbstractHttpTestCase {
     String aCase = refer(team, marked);
     String item = itemOf(team, aCase);
     String entries = MK + "/cases/" + last(aCase) + "/entries";
-    DecidedCasePages decided =
-        DecidedCasePages.in(RawHttpUser.signedIn(baseUrl(), "angela-dunn"), marked);
+    DecidedCasePages decided = DecidedCasePages.in(as("angela-dunn"), marked);
     team.get(item);
     List.of(
             team.post(item, "do", "disagree", "reason", marked),

@@ -72,7 +72,7 @@ class HeadersIT extends AbstractHttpTestCase {
 
   @Test
   void carries_them_when_a_form_or_a_body_is_refused_too() {
-    RawHttpUser team = businessUnit();
+    RawHttpUser team = RawHttpUser.signedIn(baseUrl(), "grace-adeyemi");
     assertSafe(team.postBody("/sign-in", "x".repeat(70_000)));
     assertSafe(team.postBody("/sign-in", "a=%zz"));
     assertSafe(team.postBody("/sign-in", "a=b"));
@@ -83,7 +83,7 @@ class HeadersIT extends AbstractHttpTestCase {
 
   @Test
   void clears_site_data_on_sign_out() {
-    RawHttpResponse answer = businessUnit().post("/sign-out");
+    RawHttpResponse answer = RawHttpUser.signedIn(baseUrl(), "grace-adeyemi").post("/sign-out");
     assertSafe(answer);
     assertEquals(List.of("\"cache\", \"storage\""), answer.all("Clear-Site-Data"));
     assertEquals(List.of(), businessUnit().get("/p/mk-together/work").all("Clear-Site-Data"));

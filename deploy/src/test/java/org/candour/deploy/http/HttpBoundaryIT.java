@@ -228,7 +228,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
 
   @Test
   void files_truncated_after_signing_out_are_reported_as_lost() {
-    RawHttpUser team = businessUnit();
+    RawHttpUser team = RawHttpUser.signedIn(baseUrl(), "grace-adeyemi");
     String aCase = refer(team, "A test.");
     team.get(aCase);
     assertEquals(303, team.post("/sign-out").status());
@@ -374,7 +374,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
 
   @Test
   void a_case_is_updated_when_attendance_at_its_decision_is_corrected() {
-    RawHttpUser dudley = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    RawHttpUser dudley = as("angela-dunn");
     DecidedCasePages decided = DecidedCasePages.in(dudley, "x");
     String page = decided.meeting();
     dudley.get(page);

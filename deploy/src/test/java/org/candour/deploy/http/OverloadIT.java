@@ -38,7 +38,7 @@ class OverloadIT extends AbstractHttpTestCase {
   @Test
   void refuses_excess_reads_but_serves_saves_other_partnerships_and_health_checks() {
     RawHttpUser unit = businessUnit();
-    RawHttpUser neighbour = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    RawHttpUser neighbour = as("angela-dunn");
     String details = refer(unit.waitingForRateLimits(), "Invented.") + "/facts";
     String form = changedForm(unit.get(details));
     List<CompletableFuture<RawHttpResponse>> all = new ArrayList<>();

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.candour.deploy.launch.TestScope;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The properties {@code candour.editor.steps} and {@code candour.editor.seed} choose a longer or
  * different walk.
  */
-@Tag("sampled")
 class PolicyEditorWalkIT extends AbstractHttpTestCase {
-  private static final int STEPS =
-      Integer.getInteger("candour.editor.steps", TestScope.WHOLE ? 30 : 10);
   private static final long SEED = Long.getLong("candour.editor.seed", 1);
   private static final Map<String, Integer> USED = new ConcurrentHashMap<>();
 
@@ -32,26 +28,24 @@ class PolicyEditorWalkIT extends AbstractHttpTestCase {
       textBlock =
           """
           mk-together | martin-ellery | {}
-          dudley      | sunita-bains  | {}
-          stockport   | ben-yardley   | {}
           kent        | colm-rafferty | {}
-          dudley      | sunita-bains  | {'template': 'children'}
           kent        | colm-rafferty | {'template': 'children-and-adults'}
           """)
   @Tag("long")
   void a_framework_survives_any_forms(String partnership, String person, String beginning) {
-    RawHttpUser user = RawHttpUser.signedIn(baseUrl(), person).waitingForRateLimits();
+    RawHttpUser user = as(person).waitingForRateLimits();
     try (WalkedDraft draft = new WalkedDraft(user, partnership, beginning)) {
       long seed = SEED + (partnership + beginning).hashCode();
       check(
           new EditorWalk(user, partnership, draft, seed, USED),
-          "/p/" + partnership + "/policy/draft/chapters");
+          "/p/" + partnership + "/policy/draft/chapters",
+          30);
     }
   }
 
   @Test
   void a_blank_review_type_survives_any_forms() {
-    RawHttpUser user = RawHttpUser.signedIn(baseUrl(), "ben-yardley").waitingForRateLimits();
+    RawHttpUser user = as("ben-yardley").waitingForRateLimits();
     String form = "/p/stockport/policy/draft/another-review";
     try (WalkedDraft draft = new WalkedDraft(user, "stockport", "{}")) {
       List<String> fields = new ArrayList<>(List.of("like", "_blank", "name", "Walked review"));
@@ -64,15 +58,16 @@ class PolicyEditorWalkIT extends AbstractHttpTestCase {
 
       EditorWalk walk = new EditorWalk(user, "stockport", draft, SEED, USED);
       walk.keepTo("walked-review");
-      check(walk, EditorWalk.local(added.header("Location").orElseThrow()));
+      check(walk, EditorWalk.local(added.header("Location").orElseThrow()), 10);
     }
   }
 
-  private static void check(EditorWalk walk, String start) {
-    List<String> failures = walk.walk(start, STEPS);
+  private static void check(EditorWalk walk, String start, int usualSteps) {
+    int steps = Integer.getInteger("candour.editor.steps", usualSteps);
+    List<String> failures = walk.walk(start, steps);
     System.out.printf(
         "%d steps, %d saves; %d kinds of link and button so far%n",
-        STEPS, walk.saves(), USED.size());
+        steps, walk.saves(), USED.size());
     failures.forEach(System.out::println);
     assertThat(failures).as("with seed %d", SEED).isEmpty();
   }

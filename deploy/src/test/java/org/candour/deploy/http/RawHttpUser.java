@@ -47,6 +47,15 @@ final class RawHttpUser {
     return caller;
   }
 
+  /** Returns another client in the same session. */
+  RawHttpUser copy() {
+    RawHttpUser copy = new RawHttpUser(service);
+    copy.cookies.putAll(cookies);
+    copy.token = token;
+    copy.bearer = bearer;
+    return copy;
+  }
+
   /** Returns the bearer token that the demo issues to API clients. */
   String bearer() {
     return bearer;

@@ -114,12 +114,12 @@ class SameRulesIT extends AbstractHttpTestCase {
   }
 
   private static List<Refusal> atMeeting() {
-    RawHttpUser unit = RawHttpUser.signedIn(baseUrl(), "diane-whitlock");
+    RawHttpUser unit = as("diane-whitlock");
     AtMeeting listed = AtMeeting.of(unit, "Tobin Ashgrove");
     String record = listed.record();
     String meeting = listed.meeting();
     String item = listed.item();
-    RawHttpUser school = RawHttpUser.signedIn(baseUrl(), "joanna-reeve");
+    RawHttpUser school = as("joanna-reeve");
     done(
         unit,
         record + "/entries",
@@ -200,10 +200,10 @@ class SameRulesIT extends AbstractHttpTestCase {
   }
 
   private static List<Refusal> inReport() {
-    RawHttpUser unit = RawHttpUser.signedIn(baseUrl(), "diane-whitlock");
+    RawHttpUser unit = as("diane-whitlock");
     AtMeeting listed = AtMeeting.of(unit, "Isaura Penwarden");
     String record = listed.record();
-    RawHttpUser scrutineer = RawHttpUser.signedIn(baseUrl(), "imran-qureshi");
+    RawHttpUser scrutineer = as("imran-qureshi");
     done(
         unit,
         record + "/access/entries",
@@ -252,7 +252,7 @@ class SameRulesIT extends AbstractHttpTestCase {
         scrutineer,
         record + "/entries",
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
-    RawHttpUser chair = RawHttpUser.signedIn(baseUrl(), "amara-cole");
+    RawHttpUser chair = as("amara-cole");
     String report = record + "/reviews/review-1/report";
     return List.of(
         new Refusal(

@@ -69,7 +69,7 @@ class SubjectAccessIT extends AbstractHttpTestCase {
 
   @Test
   void is_not_found_outside_the_business_unit() {
-    RawHttpUser member = RawHttpUser.signedIn(baseUrl(), "helen-marsh");
+    RawHttpUser member = as("helen-marsh");
 
     assertThat(member.get(PAGE).status()).isEqualTo(404);
     assertThat(member.api("POST", API + "/search", "{'names': ['Tom Ferris']}").status())

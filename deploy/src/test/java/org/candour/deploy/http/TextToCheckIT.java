@@ -16,7 +16,7 @@ class TextToCheckIT extends AbstractHttpTestCase {
   private static final String LIST = MK + "/text-to-check";
 
   private final RawHttpUser unit = businessUnit().waitingForRateLimits();
-  private final RawHttpUser author = RawHttpUser.signedIn(baseUrl(), "joanne-tranter");
+  private final RawHttpUser author = as("joanne-tranter");
 
   @Test
   void only_a_member_of_the_business_unit_who_can_read_the_case_sees_and_confirms_it()
@@ -27,12 +27,11 @@ class TextToCheckIT extends AbstractHttpTestCase {
     assertThat(text.at("/matches/0/found").asText()).isEqualTo("Ottoline Brackwater");
     String confirmation = "{'item': " + text.path("item") + ", 'reason': 'A councillor.'}";
 
-    for (RawHttpUser outsider :
-        List.of(author, RawHttpUser.signedIn(baseUrl(), "diane-whitlock"))) {
+    for (RawHttpUser outsider : List.of(author, as("diane-whitlock"))) {
       assertThat(outsider.api("GET", LIST, "").status()).isEqualTo(404);
       assertThat(outsider.api("POST", LIST, confirmation).status()).isEqualTo(404);
     }
-    RawHttpUser conflicted = RawHttpUser.signedIn(baseUrl(), "martin-ellery");
+    RawHttpUser conflicted = as("martin-ellery");
     done(
         unit,
         MK + "/cases/" + reference + "/access/entries",
