@@ -54,27 +54,12 @@ abstract class AbstractPageSweep extends BrowserTest {
   }
 
   void check(String url, int status) {
-    page.setViewportSize(1280, 900);
     assertThat(page.navigate(url).status()).as(url).isEqualTo(status);
-    checkAtDesktopWidth();
-
-    page.setViewportSize(375, 800);
-    softly.check(() -> assertAccessible(page));
-    checkSidewaysScrolling();
-    screenshot(page, "narrow" + url.replaceAll("\\W+", "-"));
+    checkOpenPage();
+    screenshot(page, "page" + url.replaceAll("\\W+", "-"));
   }
 
-  void checkAtDesktopWidth() {
-    softly.check(() -> assertAccessible(page));
-    checkSidewaysScrolling();
-  }
-
-  private void checkSidewaysScrolling() {
-    softly
-        .assertThat(
-            page.evaluate(
-                "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-        .as("sideways scrolling on %s at %d pixels", page.url(), page.viewportSize().width)
-        .isEqualTo(0);
+  void checkOpenPage() {
+    softly.check(() -> AccessibilityChecker.assertSuitsBothWidths(page));
   }
 }

@@ -125,8 +125,8 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
   }
 
   @Override
-  void checkAtDesktopWidth() {
-    super.checkAtDesktopWidth();
+  void checkOpenPage() {
+    super.checkOpenPage();
     softly.check(() -> KeyboardChecker.assertOperable(page));
   }
 }

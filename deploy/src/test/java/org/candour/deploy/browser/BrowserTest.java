@@ -3,7 +3,6 @@ package org.candour.deploy.browser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,15 +48,8 @@ public abstract class BrowserTest {
         new Browser.NewContextOptions().setViewportSize(1280, 900).setJavaScriptEnabled(false));
   }
 
-  /** Signs in through the sign-in page as the demo user with this name. */
-  protected void signIn(Page page, String name) {
-    page.navigate("/sign-in");
-    page.locator("#all-users summary").click();
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
-  }
-
   /** Saves a full-page screenshot in {@code target/screenshots}, if screenshots are enabled. */
-  protected void screenshot(Page page, String name) {
+  public static void screenshot(Page page, String name) {
     if (Boolean.getBoolean("candour.screenshots")) {
       page.screenshot(
           new Page.ScreenshotOptions()
@@ -78,14 +70,8 @@ public abstract class BrowserTest {
 
   /** Opens a page at desktop width on a service other than the shared one. */
   protected Page pageOf(URI service) {
-    return pageOf(service, true);
-  }
 
-  /** Opens a page on another service, with or without JavaScript. */
-  protected Page pageOf(URI service, boolean scripts) {
-    return open(
-        new Browser.NewContextOptions().setViewportSize(1280, 900).setJavaScriptEnabled(scripts),
-        service);
+    return open(new Browser.NewContextOptions().setViewportSize(1280, 900), service);
   }
 
   private Page open(Browser.NewContextOptions options) {

@@ -4,11 +4,14 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.LoadState;
+import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -16,10 +19,39 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.candour.deploy.launch.TestClock;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 
 /** A page driver: a browser user who works through one partnership's pages, one form at a time. */
 public record BrowserUser(Page page, String partnership) {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
+
+  /** One script, because a call to the browser for each field of a long form is slow. */
+  private static final String ANSWER_THE_REST =
+      """
+      date => {
+        const all = selector => [...document.querySelectorAll(selector)]
+        const shown = field => field.checkVisibility({visibilityProperty: true})
+        const blank = field => shown(field) && field.value === ''
+        const fill = (field, value) => {
+          field.value = value
+          field.dispatchEvent(new Event('input', {bubbles: true}))
+        }
+        for (const radio of all('input[type=radio][name^=answer-]')) {
+          if (radio.id === radio.name && shown(radio) && !all(`[name="${radio.name}"]:checked`).length) {
+            radio.click()
+          }
+        }
+        all('textarea[name^=answer-], input[type=text][name^=answer-]')
+          .filter(field => blank(field) && !/-(day|month|year|time)$/.test(field.name))
+          .forEach(field => fill(field, 'Invented words.'))
+        for (const day of all('input[name^=answer-][name$=-day]').filter(blank)) {
+          for (const part in date) {
+            fill(all(`[name="${day.name.replace(/day$/, part)}"]`)[0], date[part])
+          }
+        }
+      }
+      """;
 
   /** Returns the date this many weekdays before today, in London. */
   public static LocalDate weekdaysAgo(int count) {
@@ -31,12 +63,23 @@ public record BrowserUser(Page page, String partnership) {
     return day;
   }
 
-  /** Signs in as another person, who sees only what their own posts and seats allow. */
+  /**
+   * Signs in as another person, who sees only what their own posts and seats allow. The sign-in
+   * form is sent without being drawn, which saves a page load.
+   */
   public void signInAs(String name) {
-    page.navigate("/sign-in");
-    page.locator("#all-users summary").click();
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
-    page.waitForURL(url -> !url.contains("/sign-in"));
+    Element button =
+        Jsoup.parse(page.request().get("/sign-in").text())
+            .expectFirst("button:contains(" + name + ")");
+    FormData form = FormData.create();
+    button
+        .closest("form")
+        .select("input")
+        .forEach(field -> form.set(field.attr("name"), field.val()));
+    APIResponse response =
+        page.request().post("/sign-in", RequestOptions.create().setForm(form).setMaxRedirects(0));
+    assertEquals(303, response.status(), name);
+    page.navigate(response.headers().get("location"));
   }
 
   public void open(String path) {
@@ -82,20 +125,10 @@ public record BrowserUser(Page page, String partnership) {
 
   /** Answers all remaining questions with the first option or a few words. */
   public void answersTheRest() {
-    page.locator("input[type=radio][name^='answer-'][id]").all().stream()
-        .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
-        .filter(Locator::isVisible)
-        .filter(r -> r.locator("xpath=ancestor::details[not(@open)]").count() == 0)
-        .filter(r -> page.locator("[name='" + r.getAttribute("name") + "']:checked").count() == 0)
-        .forEach(r -> r.check(FORCED));
-    page.locator("textarea[name^='answer-'], input[type=text][name^='answer-']").all().stream()
-        .filter(f -> !f.getAttribute("name").matches(".*-(day|month|year|time)"))
-        .filter(f -> f.isVisible() && f.inputValue().isEmpty())
-        .forEach(f -> f.fill("Invented words."));
-    page.locator("input[name^='answer-'][name$='-day']").all().stream()
-        .filter(f -> f.isVisible() && f.inputValue().isEmpty())
-        .map(f -> f.getAttribute("name").replaceAll("-day$", ""))
-        .forEach(n -> date(n, weekdaysAgo(20)));
+    LocalDate day = weekdaysAgo(20);
+    page.evaluate(
+        ANSWER_THE_REST,
+        Map.of("day", day.getDayOfMonth(), "month", day.getMonthValue(), "year", day.getYear()));
   }
 
   /** Says when it happened. A day before today makes it a report of a past event. */
@@ -166,16 +199,6 @@ public record BrowserUser(Page page, String partnership) {
     happened(when);
     press("Record");
     assertShows("Your changes have been recorded");
-  }
-
-  /** Ticks, on the meeting's page, everyone in the room who has yet to make their declarations. */
-  public void recordsDeclarations(String meeting) {
-    page.navigate(meeting);
-    page.locator("tr:has(option[value='room']:checked) input[name='declared']")
-        .all()
-        .forEach(box -> box.check(FORCED));
-    press("Save attendance");
-    assertShows("Attendance has been saved");
   }
 
   /** Starts a policy draft, setting aside any that is already open. */
