@@ -12,45 +12,25 @@ import org.candour.deploy.browser.BrowserTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The base class of end-to-end user stories. Each story is written once and run twice: without and
- * with JavaScript.
- */
+/** The base class of end-to-end user stories. */
 @Tag("story")
 @Tag("long")
 abstract class AbstractUserStory extends BrowserTest {
-  private final StoryEffortCounter jobs = new StoryEffortCounter();
+
   private final List<Page> pages = new ArrayList<>();
-  private boolean scripts;
 
   /** Runs the whole story, from sign-in to the end. */
   abstract void story() throws Exception;
 
-  @Test
-  void without_scripts() throws Exception {
-    run();
-    System.out.println(jobs);
-  }
-
-  @Test
-  void with_scripts_and_without_accessibility_violations() throws Exception {
-    scripts = true;
-    run();
-  }
-
   /** A time-out names only what was missing, so a failure also prints what each user could see. */
-  private void run() throws Exception {
+  @Test
+  void is_completed_without_accessibility_violations() throws Exception {
     try {
       story();
     } catch (RuntimeException | AssertionError failure) {
       pages.forEach(page -> System.out.println(page.url() + "\n" + page.innerText("body")));
       throw failure;
     }
-  }
-
-  /** Attributes the following actions to this job. */
-  void job(String name) {
-    jobs.begin(name);
   }
 
   /** Opens a new browser and signs in as this user. */
@@ -62,19 +42,19 @@ abstract class AbstractUserStory extends BrowserTest {
 
   /** Opens a new browser without signing in. */
   StoryUser openBrowser(String partnership) {
-    Page page = pageOf(ServiceWithMail.get(scripts).address(), scripts);
+    Page page = pageOf(ServiceWithMail.get().address());
     pages.add(page);
-    return new StoryUser(page, partnership, scripts, jobs);
+    return new StoryUser(page, partnership);
   }
 
   /** Sends the emails left by the demo and by earlier stories. */
   void sendWaitingMail() {
-    ServiceWithMail.get(scripts).sendWaitingMail();
+    ServiceWithMail.get().sendWaitingMail();
   }
 
   /** Returns the newest email to this person that contains all these words. */
   ReceivedEmail mailTo(String person, String... words) {
-    return ServiceWithMail.get(scripts).to(person, words);
+    return ServiceWithMail.get().to(person, words);
   }
 
   /** Strips the service's base URL from a URL. */

@@ -48,11 +48,9 @@ class AgencyContactIT extends AbstractUserStory {
   }
 
   private void savesADraft(StoryUser tom) {
-    job("Answer as an agency");
     tom.answers(KNOWN, "Three calls in two years.");
     tom.presses("Save for later");
     tom.reads("Your draft has been saved", "Last saved by Tom Ferris");
-    job("");
     tom.presses("Sign out");
   }
 
@@ -64,22 +62,18 @@ class AgencyContactIT extends AbstractUserStory {
   }
 
   private void importsTheChronology(StoryUser tom) throws IOException {
-    job("Answer as an agency");
     tom.presses("Write the chronology");
     tom.follows("Use a spreadsheet");
     byte[] template = tom.downloads("Download a spreadsheet with the right columns");
-    job("");
     tom.uploads("file", filled(template, "31/2/2025"));
     tom.presses("Upload and check");
     tom.reads("Left out", "Row 2", "“31/2/2025” is not a real date");
-    job("Answer as an agency");
     tom.uploads("file", filled(template, "14/2/25"));
     tom.presses("Upload and check");
     tom.reads("14 February 2025", "An officer called");
     tom.presses("Save entries");
     tom.reads("The chronology has been saved");
     tom.follows("Back to the return");
-    job("");
   }
 
   /** Fills the template with two entries and saves it with an independent library. */
@@ -99,13 +93,11 @@ class AgencyContactIT extends AbstractUserStory {
   }
 
   private void attachesAFile(StoryUser tom) {
-    job("Answer as an agency");
     tom.presses("Attach files");
     byte[] log = "%PDF-1.7 calls %%EOF".getBytes(StandardCharsets.US_ASCII);
     tom.uploads("files", new FilePayload("Calls.pdf", "application/pdf", log));
     tom.presses("Attach");
     tom.reads("Your files have been attached", "Calls.pdf");
-    job("");
   }
 
   private static void letsAColleagueWrite(StoryUser tom) {
@@ -120,9 +112,7 @@ class AgencyContactIT extends AbstractUserStory {
     karen.takesUpWhatIsDue(StorySetup.reference(aCase));
     karen.reads("Last saved by Tom Ferris", "Calls.pdf");
     karen.answers(KNOWN, "Three calls in two years. I have asked both officers.");
-    job("Answer as an agency");
     karen.presses("Send return");
     karen.reads("return has been sent", "You can withdraw");
-    job("");
   }
 }

@@ -41,7 +41,6 @@ class BusinessManagerIT extends AbstractUserStory {
   }
 
   private void aReferralArrives(StoryUser tom) {
-    job("Refer");
     tom.goesTo("Refer a case");
     tom.follows("Rapid Review (child)");
     new ReferralDriver(
@@ -60,17 +59,14 @@ class BusinessManagerIT extends AbstractUserStory {
             tom::presses)
         .send();
     tom.reads("The review has started");
-    job("");
     aCase = tom.url();
     reference = aCase.substring(aCase.lastIndexOf('/') + 1);
   }
 
   private void seesWhatIsDueToday(StoryUser grace) {
-    job("What must I do today");
     grace.goesTo("Home");
     grace.takesUpWhatIsDue("");
     assertTrue(grace.url().matches(".*/(steps|duties)(/.+)?"), grace.url());
-    job("");
   }
 
   private void dayOne(StoryUser grace) throws Exception {
@@ -86,12 +82,10 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void notifiesPeople(StoryUser grace) throws Exception {
     grace.opens(aCase);
-    job("Tell people");
     grace.follows("Start the rapid review and notify the panel");
     grace.reads("Susan Bright", "Priya Nair");
     grace.presses("Send the notice");
     grace.reads("The notice is being sent");
-    job("");
     ReceivedEmail told = mailTo("susan-bright", reference, "A rapid review has started.");
     assertFalse(told.has("Hawthorn"), told.text());
   }
@@ -101,22 +95,18 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.opensTab("Returns");
     grace.reads("No agencies have been asked yet");
     grace.opensTab("Overview");
-    job("Ask the agencies");
     grace.follows("Request agency returns");
     grace.ticks("agencies", "mkuh");
     grace.answers("words", "Please look at the last two years.");
     grace.presses("Request returns");
     grace.reads("Returns requested from");
-    job("");
   }
 
   private void remindsThem(StoryUser grace) {
     grace.opens(aCase);
-    job("Who has not answered");
     grace.reads("Thames Valley Police", "Milton Keynes University Hospital");
     grace.presses("Remind all outstanding agencies");
     grace.reads("Reminder sent to");
-    job("");
   }
 
   private void theyAnswer(StoryUser tom, StoryUser priya) {
@@ -128,7 +118,6 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.opens(aCase + "/history");
     grace.waitsFor("was emailed to all recipients");
     grace.opens(aCase);
-    job("Prepare a meeting");
     grace.follows("Book the meeting");
     if (grace.page().locator("#meeting-new").count() > 0) {
       grace.ticks("meeting", "new");
@@ -137,26 +126,21 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.answers("starts-time", "0:01");
     grace.presses("Book the meeting");
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
-      job("");
       grace.presses("Book the meeting");
-      job("Prepare a meeting");
     }
     grace.reads("The case is on the agenda");
     grace.expands("Change the venue, length or joining link");
     grace.answers("link", "https://video.example.org/panel");
     grace.presses("Save the details");
     grace.reads("The meeting details have been saved");
-    job("");
     return grace.url();
   }
 
   private void createsThePack(StoryUser grace, String meeting) throws IOException {
     grace.opens(meeting);
-    job("Prepare a meeting");
     grace.follows("Prepare the pack");
     grace.presses("Read it before you send it");
     grace.waitsFor("Download the PDF");
-    job("");
     String pack = read(grace.downloads("Download the PDF"));
     assertTrue(pack.contains("OFFICIAL-SENSITIVE"), pack);
     assertTrue(pack.contains("An infant has injuries that nobody can explain."), pack);
@@ -164,18 +148,15 @@ class BusinessManagerIT extends AbstractUserStory {
   }
 
   private void sendsThePack(StoryUser grace, String meeting) throws Exception {
-    job("Send the pack");
     grace.follows("Continue to send it");
     grace.reads("We will email a link to", "Susan Bright");
     grace.presses("Send the pack");
     grace.reads("The pack has been sent");
-    job("");
     ReceivedEmail papers = mailTo("susan-bright", "Papers ready: ", path(meeting) + "/packs/1");
     assertFalse(papers.has("Hawthorn"), papers.text());
   }
 
   private void holdsTheMeeting(StoryUser grace, String meeting) {
-    job("Hold it");
     grace.opens(meeting);
     for (String person : new String[] {"helen-marsh", "susan-bright", "tom-ferris"}) {
       grace.answers("where-" + person, "room");
@@ -184,7 +165,6 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.reads("Attendance has been saved", "Your policy sets no quorum");
     grace.answers("option", "lcspr");
     isToldWhatIsMissing(grace);
-    job("Hold it");
     grace.untracked().answersTheRest();
     grace.untracked().allVoteFor();
     grace.presses("Record the decision");
@@ -192,7 +172,6 @@ class BusinessManagerIT extends AbstractUserStory {
   }
 
   private void isToldWhatIsMissing(StoryUser grace) {
-    job("");
     grace.presses("Record the decision");
     Page page = grace.page();
     assertTrue(page.title().startsWith("Error: "), page.title());
@@ -210,12 +189,10 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.reads("Your notes have been saved", "The ward is thanked.");
     grace.presses("Send for confirmation");
     grace.reads("The minutes have been sent for confirmation");
-    job("");
   }
 
   private void agreesTheActions(StoryUser grace) {
     grace.opens(aCase);
-    job("After the decision");
     grace.opensTab("Actions and learning");
     grace.follows("Add recommendations and actions");
     grace.answers("recommends", "Say who leads.");
@@ -225,7 +202,6 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.day("by-1", TODAY.plusDays(30));
     grace.presses("Save");
     grace.reads("Say who leads.", "Name the lead on the ward board.");
-    job("");
   }
 
   private void theScrutineerAgrees(BrowserUser imran) {
@@ -236,16 +212,13 @@ class BusinessManagerIT extends AbstractUserStory {
   }
 
   private void findsTheCaseAgain(StoryUser grace) {
-    job("Find a case");
     grace.page().locator("#find-text").fill("hawthorn child");
     grace.presses("Search");
     grace.reads(reference);
     assertFalse(grace.page().url().contains("hawthorn"), grace.page().url());
     grace.followsTo("/cases/" + reference);
-    job("History");
     grace.opensTab("History");
     grace.reads("Scrutineer's response");
-    job("");
     grace.opensTab("Overview");
     grace.follows("All tasks");
     grace.reads("Send the outcome to the Review Group");

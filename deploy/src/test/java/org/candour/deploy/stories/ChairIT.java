@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.deploy.api.WordXml;
+import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 
@@ -145,6 +146,8 @@ class ChairIT extends AbstractUserStory {
     grace.page().navigate(meeting);
     grace.page().locator("summary:has-text('Correct a mistake')").click();
     grace.page().locator("a:has-text('Withdraw the arrival of Colin West')").first().click();
+    grace.assertShows("Withdraw this arrival?");
+    AccessibilityChecker.assertNoViolations(grace.page());
     grace.press("Withdraw the arrival");
     grace.page().navigate(aCase + "/steps");
     grace.assertShows("it would not have been valid on the information now recorded");

@@ -37,7 +37,6 @@ class NewColleagueIT extends AbstractUserStory {
   }
 
   private void invites(StoryUser unit) {
-    job("Add a colleague");
     unit.goesTo("Settings");
     unit.follows("People");
     unit.follows("Invite a person");
@@ -48,7 +47,6 @@ class NewColleagueIT extends AbstractUserStory {
     unit.reads("Check the invitation");
     unit.presses("Send invitation");
     unit.reads("We are emailing the invitation", JO, "not yet accepted");
-    job("");
   }
 
   private String link(String... before) throws Exception {

@@ -66,12 +66,10 @@ class PanelMemberIT extends AbstractUserStory {
   }
 
   private void readsThePack(StoryUser susan) throws IOException {
-    job("Read the papers");
     susan.opens(susan.url());
     susan.followsTo("/packs/1");
     susan.waitsFor("Contents");
     susan.reads("What information does your agency hold?", "Invented words.");
-    job("");
     susan.expands("Your private note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");
     susan.presses("Save note");

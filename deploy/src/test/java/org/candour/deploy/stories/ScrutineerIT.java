@@ -36,11 +36,9 @@ class ScrutineerIT extends AbstractUserStory {
   private void comparesPartnerships(StoryUser imran) {
     imran.reads("Your 4 partnerships", "MK Together", "Kent", "Wrenfield", "Carrowby");
     imran.readsNothingOf("Dudley");
-    job("Compare partnerships");
     imran.goesTo("Compare");
 
     imran.reads("The commonest concern");
-    job("");
     imran.readsNothingOf("Dudley");
     imran.follows("MK Together");
     imran.reads("Referrals received");

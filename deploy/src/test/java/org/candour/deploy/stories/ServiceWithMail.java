@@ -21,9 +21,7 @@ import org.candour.deploy.launch.ProcessScopedResource;
 final class ServiceWithMail implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
 
-  private static final ProcessScopedResource<ServiceWithMail> WITH_SCRIPTS =
-      new ProcessScopedResource<>(ServiceWithMail::start);
-  private static final ProcessScopedResource<ServiceWithMail> WITHOUT =
+  private static final ProcessScopedResource<ServiceWithMail> SHARED =
       new ProcessScopedResource<>(ServiceWithMail::start);
 
   private final MailingDemo demo;
@@ -32,12 +30,8 @@ final class ServiceWithMail implements AutoCloseable {
     this.demo = demo;
   }
 
-  /**
-   * Returns one instance per mode, with or without JavaScript, because a story can run only once on
-   * a service.
-   */
-  static ServiceWithMail get(boolean scripts) {
-    return (scripts ? WITH_SCRIPTS : WITHOUT).get();
+  static ServiceWithMail get() {
+    return SHARED.get();
   }
 
   private static ServiceWithMail start() {

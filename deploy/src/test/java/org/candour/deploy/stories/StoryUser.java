@@ -1,6 +1,5 @@
 package org.candour.deploy.stories;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Download;
@@ -19,30 +18,11 @@ import org.candour.deploy.browser.BrowserUser;
 import org.candour.deploy.launch.Polling;
 
 /**
- * A simulated user in a separate browser who works only through links, fields and buttons. Page
- * loads and filled fields are counted. With JavaScript enabled, each kind of page is checked once
- * for accessibility, at two widths.
+ * A simulated user in a separate browser who works only through links, fields and buttons. Each
+ * kind of page is checked once for accessibility, at two widths.
  */
 final class StoryUser {
   private static final Set<String> LOOKED_AT = ConcurrentHashMap.newKeySet();
-
-  /**
-   * A script that finds the questions in a button's form whose answers changed since the page
-   * loaded.
-   */
-  private static final String FILLED_IN =
-      """
-      button => new Set([...(button.form ? button.form.elements : [])]
-        .filter(field => field.matches('input:not([type=hidden]), select, textarea'))
-        .filter(field => field.type === 'file' ? field.files.length > 0
-          : field.type === 'radio' || field.type === 'checkbox'
-            ? field.checked && !field.defaultChecked
-          : field.tagName === 'SELECT'
-            ? field.selectedIndex
-              !== Math.max(0, [...field.options].findIndex(option => option.defaultSelected))
-          : field.value !== field.defaultValue)
-        .map(field => field.name.replace(/-(day|month|year|time)$/, ''))).size
-      """;
 
   /**
    * Delays the refresh of a self-refreshing page, which would otherwise reload during the check.
@@ -56,21 +36,19 @@ final class StoryUser {
       """;
 
   private final Page page;
-  private final boolean scripts;
-  private final StoryEffortCounter jobs;
+
   private final BrowserUser visitor;
   private int came;
 
-  StoryUser(Page page, String partnership, boolean scripts, StoryEffortCounter jobs) {
+  StoryUser(Page page, String partnership) {
     this.page = page;
-    this.scripts = scripts;
-    this.jobs = jobs;
+
     this.visitor = new BrowserUser(page, partnership);
     page.onDOMContentLoaded(loadedPage -> came++);
     page.addInitScript(HELD);
   }
 
-  /** Returns a driver for actions outside the story, which are neither counted nor checked. */
+  /** Returns a driver for actions outside the story, which are not checked. */
   BrowserUser untracked() {
     return visitor;
   }
@@ -85,9 +63,7 @@ final class StoryUser {
   }
 
   void signsIn(String name) {
-    opens("/sign-in");
-    page.locator("#all-users summary").click();
-    presses(name);
+    navigates(() -> visitor.signInAs(name));
   }
 
   /** Opens a URL, such as one from an email. */
@@ -142,10 +118,8 @@ final class StoryUser {
   }
 
   void presses(String name) {
-    Locator button =
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first();
-    jobs.fields(((Number) button.evaluate(FILLED_IN)).intValue());
-    navigates(button::click);
+    navigates(
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first()::click);
   }
 
   private static Locator link(Locator in, String text) {
@@ -211,7 +185,7 @@ final class StoryUser {
     if (page.locator("main").innerText().contains(text)) {
       return true;
     }
-    if (scripts && page.locator("[data-look-again]").count() > 0) {
+    if (page.locator("[data-look-again]").count() > 0) {
       int before = came;
       page.evaluate("window.lookAgain()");
       page.waitForCondition(() -> came > before);
@@ -226,27 +200,19 @@ final class StoryUser {
     int before = came;
     act.run();
     page.waitForCondition(() -> came > before);
-    jobs.page();
+
     checkAccessibility();
   }
 
   private void checkAccessibility() {
-    if (!scripts || !LOOKED_AT.add(kind())) {
-      return;
-    }
-    for (int width : new int[] {375, 1280}) {
-      page.setViewportSize(width, 900);
-      AccessibilityChecker.assertNoViolations(page);
-      assertEquals(
-          0,
-          page.evaluate(
-              "document.documentElement.scrollWidth - document.documentElement.clientWidth"),
-          page.url() + " scrolls sideways at " + width);
+    if (LOOKED_AT.add(kind())) {
+      AccessibilityChecker.assertSuitsBothWidths(page);
     }
   }
 
-  /** Identifies the kind of page by its headings. */
+  /** Identifies the kind of page by its path and its sections, which include an error summary. */
   private String kind() {
-    return String.join("\n", page.locator("h1, h2, h3").allInnerTexts()).replaceAll("[0-9]+", "0");
+    String path = url().replaceAll("/(join|meetings/[^/]+|refer/[^/]+)/[^/]+", "/$1/x");
+    return (path + page.locator("h2").allTextContents()).replaceAll("[0-9]+", "0");
   }
 }

@@ -11,9 +11,7 @@ import java.util.List;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("long")
 @DisplayName("Returns come back as files")
 class WordReturnIT extends AbstractUserStory {
   @Override
