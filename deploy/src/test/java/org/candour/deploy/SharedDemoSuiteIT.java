@@ -1,6 +1,7 @@
 package org.candour.deploy;
 
 import org.candour.deploy.launch.SharedService;
+import org.junit.platform.suite.api.ExcludeClassNamePatterns;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.SelectPackages;
@@ -20,4 +21,6 @@ import org.junit.platform.suite.api.Suite;
       "org.candour.deploy.client.GeneratedClientIT"
     })
 @IncludeClassNamePatterns(".*IT")
+// It is a tool, which deploy/pictures runs on a demo of its own.
+@ExcludeClassNamePatterns(".*ManualPicturesIT")
 class SharedDemoSuiteIT {}

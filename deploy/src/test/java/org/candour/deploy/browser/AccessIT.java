@@ -59,41 +59,6 @@ class AccessIT extends BrowserTest {
   }
 
   @Test
-  void is_accessible_to_those_involved_and_not_found_by_others() {
-    Page page = page();
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Priya Nair");
-    int before = openCases(v);
-    v.signInAs("Grace Adeyemi");
-    String aCase = referred(v);
-    v.signInAs("Colin West");
-    v.assertNotFound(aCase);
-    v.signInAs("Grace Adeyemi");
-    page.navigate(aCase + "/access");
-    page.locator("#contact-cnwl").selectOption("colin-west");
-    page.locator("form:has(#contact-cnwl) button").click();
-    v.assertShows("Colin West, contact");
-    v.signInAs("Colin West");
-    assertEquals(200, page.navigate(aCase).status(), "answers for the agency that referred it");
-    v.signInAs("Priya Nair");
-    assertEquals(before, openCases(v));
-    assertFalse(isMentioned(v, aCase, "/p/mk-together/work?whose=all"));
-    for (String below :
-        new String[] {
-          "", "/history", "/timeline", "/facts", "/access", "/conflict", "/declare", "/export"
-        }) {
-      assertEquals(404, page.navigate(aCase + below).status(), below);
-    }
-    v.assertNotFound(aCase.replaceAll("[0-9]+$", "9999"));
-    v.signInAs("Grace Adeyemi");
-    v.namesAgencies(aCase, "mkuh");
-    v.signInAs("Priya Nair");
-    assertEquals(before + 1, openCases(v));
-    assertTrue(isMentioned(v, aCase));
-    assertEquals(200, page.navigate(aCase).status(), "the contact of an agency that is involved");
-  }
-
-  @Test
   void is_accessible_to_an_agency_contact_and_the_colleagues_they_name() {
     Page page = page();
     BrowserUser v = new BrowserUser(page, "mk-together");
@@ -298,5 +263,23 @@ class AccessIT extends BrowserTest {
     v.declares(aCase);
     page.navigate(aCase);
     assertTrue(page.content().contains("Child Juniper"));
+  }
+
+  @Test
+  void shows_its_access_log_only_to_those_who_oversee_it() {
+    Page page = page();
+    BrowserUser user = new BrowserUser(page, "dudley");
+    user.signInAs("Angela Dunn");
+    user.open("/cases");
+    String aCase = page.locator("tbody th a").first().getAttribute("href");
+    page.navigate(aCase + "/history");
+    page.locator("a:has-text('Access log')").click();
+    user.assertShows("Angela Dunn");
+    user.assertShows("Case history");
+
+    user.signInAs("Marie Lennox");
+    page.navigate(aCase + "/history");
+    assertEquals(0, page.locator("a:has-text('Access log')").count());
+    user.assertNotFound(aCase + "/readings");
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.deploy.browser;
 
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,10 @@ class AssurancePagesIT extends AbstractPageSweep {
   @Test
   void scrutineers_home_and_worksheet() {
     BrowserUser user = signedIn("mk-together", "Imran Qureshi");
-    check("/scrutiny/home");
-    check("/scrutiny/late");
+    check("/scrutiny");
+    for (String name : List.of("home", "late", "concerns", "audits", "recommendations", "diary")) {
+      check("/scrutiny/" + name);
+    }
     user.open("/scrutiny/audits");
     check(page.locator("main tbody th a").first().getAttribute("href"));
     check(page.locator("main a[href*='/worksheets/']").first().getAttribute("href"));

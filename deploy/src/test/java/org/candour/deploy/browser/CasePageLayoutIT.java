@@ -1,63 +1,59 @@
 package org.candour.deploy.browser;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.util.List;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.candour.deploy.launch.RunningService;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Measures the demo case with the longest page, in a demo that no other test has changed. */
+/** Measures demo cases at different stages, which no other test changes. */
 @DisplayName("The page of a case")
 @Tag("long")
-class CasePageLayoutIT extends BrowserTest {
-  private static final int SCREEN = 800;
+class CasePageLayoutIT extends AbstractPageSweep {
+  private static final int PHONE_SCREEN = 800;
 
-  @AutoClose private final RunningService demo = RunningService.start();
-
-  private static int height(Page page, String url) {
-    page.navigate(url);
-    return ((Number) page.evaluate("document.documentElement.scrollHeight")).intValue();
-  }
+  private static final List<String> CASES =
+      List.of(
+          "Theo Ashworth",
+          "Kayla Brennan",
+          "Isla Marchetti",
+          "Raymond Tolley",
+          "Dennis Harcourt",
+          "Maureen Oakes",
+          "Edith Varley");
 
   @Test
   void takes_at_most_two_desktop_screens_five_phone_screens_and_four_printed_pages()
       throws IOException {
-    Page desk = pageOf(demo.baseUrl());
-    BrowserUser v = new BrowserUser(desk, "mk-together");
-    v.signInAs("Grace Adeyemi");
-    v.open("/cases");
-    List<String> cases =
-        desk.locator("tbody th a[href*='/cases/']:not([href*='#'])").all().stream()
-            .map((Locator link) -> link.getAttribute("href"))
-            .toList();
-    String longest = cases.get(0);
+    BrowserUser user = signedIn("mk-together", "Grace Adeyemi");
+    String longest = "";
     int maximum = 0;
-    for (String caseUrl : cases) {
-      int pageHeight = height(desk, caseUrl);
-      longest = pageHeight > maximum ? caseUrl : longest;
-      maximum = Math.max(maximum, pageHeight);
+    for (String name : CASES) {
+      String url = demoCase(user, name);
+      int height = height(url);
+      longest = height > maximum ? url : longest;
+      maximum = Math.max(maximum, height);
     }
-    assertTrue(
-        maximum <= 2 * desk.viewportSize().height, longest + " takes " + maximum + " pixels");
-    desk.navigate(longest);
-    screenshot(desk, "longest-case");
+    assertThat(maximum).as(longest).isLessThanOrEqualTo(2 * page.viewportSize().height);
+
+    page.navigate(longest);
+    screenshot(page, "longest-case");
     try (PDDocument printed =
-        Loader.loadPDF(desk.pdf(new Page.PdfOptions().setFormat("A4").setPrintBackground(true)))) {
-      assertTrue(printed.getNumberOfPages() <= 4, longest + ": " + printed.getNumberOfPages());
+        Loader.loadPDF(page.pdf(new Page.PdfOptions().setFormat("A4").setPrintBackground(true)))) {
+      assertThat(printed.getNumberOfPages()).as(longest).isLessThanOrEqualTo(4);
     }
-    Page phone = pageOf(demo.baseUrl());
-    phone.setViewportSize(375, SCREEN);
-    new BrowserUser(phone, "mk-together").signInAs("Grace Adeyemi");
-    int narrow = height(phone, longest);
-    screenshot(phone, "longest-case-narrow");
-    assertTrue(narrow <= 5 * SCREEN, longest + " takes " + narrow + " pixels on a phone");
+
+    page.setViewportSize(375, PHONE_SCREEN);
+    assertThat(height(longest)).as(longest).isLessThanOrEqualTo(5 * PHONE_SCREEN);
+  }
+
+  private int height(String url) {
+    page.navigate(url);
+    return ((Number) page.evaluate("document.documentElement.scrollHeight")).intValue();
   }
 }

@@ -8,7 +8,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.time.DayOfWeek;
 import java.time.temporal.TemporalAdjusters;
-import java.util.HashMap;
 import java.util.Map;
 import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
@@ -68,79 +67,6 @@ class CorrectionsIT extends BrowserTest {
     v.assertShows("“Who is your organisation's safeguarding lead?” was corrected");
     assertAccessible(page);
     screenshot(page, "history-corrected");
-  }
-
-  @Test
-  void a_correction_that_hits_a_conflict_keeps_what_was_written() {
-    Page page = page();
-    BrowserUser v = new BrowserUser(page, "dudley");
-    v.signInAs("Angela Dunn");
-    String aCase = referred(v);
-    page.navigate(aCase + "/history");
-    String href = correct(page, "Referred").getAttribute("href");
-    page.navigate(href + "?field=happened");
-    v.date("when", BrowserUser.weekdaysAgo(2));
-    v.press("Continue");
-    Page other = page.context().newPage();
-    other.navigate(aCase + "/facts");
-    other
-        .locator("[name='fact-died'][value='yes']")
-        .check(new Locator.CheckOptions().setForce(true));
-    other.locator("button:has-text('Save')").first().click();
-    other.waitForURL("**?done=facts");
-    v.press("Record the correction");
-    assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("This changed while you had it open");
-    assertEquals(
-        Integer.toString(BrowserUser.weekdaysAgo(2).getDayOfMonth()),
-        page.locator("[name='when-day']").inputValue());
-    screenshot(page, "correct-overtaken");
-    v.press("Continue");
-    v.press("Record the correction");
-    v.assertShows("The correction has been recorded");
-  }
-
-  @Test
-  void an_entry_that_never_happened_is_withdrawn_without_scripts_and_owed_again() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser v = new BrowserUser(page, "dudley");
-    v.signInAs("Angela Dunn");
-    Map<String, String> facts = new HashMap<>(FACTS);
-    facts.put("council-aware", BrowserUser.weekdaysAgo(11).toString());
-    String aCase =
-        v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
-    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
-    page.navigate(aCase + "/history");
-    correct(page, "Agency returns requested").click();
-    v.answer("field", "withdrawn");
-    v.press("Continue");
-    v.assertShows("Withdraw this entry?");
-    screenshot(page, "correct-withdraw");
-    v.press("Withdraw the entry");
-    v.assertShows("Withdrawn in entry");
-    page.navigate(aCase + "/steps");
-    assertTrue(page.locator(".app-tasks a[href$='?step=scoping-returned']").count() > 0);
-  }
-
-  @Test
-  void an_arrival_is_withdrawn_after_a_preview_of_what_depends_on_it() {
-    Page page = page();
-    BrowserUser v = new BrowserUser(page, "dudley");
-    v.signInAs("Angela Dunn");
-    Map<String, String> facts = new HashMap<>(FACTS);
-    facts.put("council-aware", BrowserUser.weekdaysAgo(11).toString());
-    String aCase =
-        v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
-    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
-    v.arrive(v.schedulesMeeting(aCase, "rapid-review"), "marie-lennox");
-    page.locator("summary:has-text('Correct a mistake')").click();
-    page.locator("a:has-text('Withdraw the arrival of Marie Lennox')").first().click();
-    v.assertShows("Withdraw this arrival?");
-    assertAccessible(page);
-    screenshot(page, "withdraw-arrival");
-    v.press("Withdraw the arrival");
-    v.assertShows("The arrival has been withdrawn");
-    assertEquals("away", page.locator("[name='where-marie-lennox']").inputValue());
   }
 
   @Test

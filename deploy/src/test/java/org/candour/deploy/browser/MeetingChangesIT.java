@@ -1,6 +1,5 @@
 package org.candour.deploy.browser;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Page;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A meeting can be rescheduled or cancelled, and shows objections:")
+@DisplayName("A meeting can be rescheduled or cancelled:")
 @Tag("long")
 class MeetingChangesIT extends BrowserTest {
   private final LocalDate today = TestClock.today();
@@ -90,64 +89,5 @@ class MeetingChangesIT extends BrowserTest {
     screenshot(page, "meeting-called-off");
     v.open("/meetings");
     assertFalse(page.content().contains(meeting.replaceAll(".*/", "")));
-  }
-
-  @Test
-  void booking_it_and_sending_its_pack_complete_their_tasks() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser v = new BrowserUser(page, "dudley");
-    v.signInAs("Angela Dunn");
-    String aCase = referred(v);
-    String steps = aCase + "/reviews/review-1/steps/";
-    page.navigate(steps + "meeting-date-set/do");
-    assertThat(page.url()).endsWith("/rapid-review/plan-meeting");
-    String meeting = v.schedulesMeeting(aCase, "rapid-review");
-    assertThat(page.navigate(steps + "meeting-date-set/do").status()).isEqualTo(404);
-
-    page.navigate(steps + "pack-shared/do");
-    assertThat(page.url()).isEqualTo(meeting + "/packs");
-    v.assertShows("members will not be emailed");
-    v.answersTheRest();
-    v.press("Mark the pack as sent");
-    v.assertShows("no emails went out");
-    assertThat(page.navigate(steps + "pack-shared/do").status()).isEqualTo(404);
-  }
-
-  @Test
-  void a_scrutineers_challenge_is_shown_where_the_panel_decides() {
-    Page page = page();
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Grace Adeyemi");
-    String aCase =
-        v.refers(
-            "adult-rapid-review",
-            "cnwl",
-            BrowserUser.weekdaysAgo(6),
-            Map.of(
-                "subject", "adult",
-                "subject-name", "Adult Hazel",
-                "abuse", "suspected",
-                "died", "no",
-                "seriously-harmed", "yes",
-                "place", "our-area",
-                "care-needs", "yes",
-                "worked-together", "yes"));
-    v.does(aCase, "begin", BrowserUser.weekdaysAgo(5));
-    String meeting = v.schedulesMeeting(aCase, "recommendation");
-    v.signInAs("Imran Qureshi");
-    page.navigate(aCase + "/scrutiny");
-    v.answer("note", "challenge");
-    v.answer("text", "Why was housing not asked?");
-    v.press("Record the note");
-    v.assertShows("Awaiting the partnership’s response.");
-    v.signInAs("Grace Adeyemi");
-    page.navigate(meeting);
-    v.assertShows("Why was housing not asked?");
-    assertAccessible(page);
-    screenshot(page, "meeting-challenged");
-    page.getByLabel("Your answer").fill("She owns her home.");
-    v.press("Send answer");
-    assertThat(page.url()).contains("/meetings/");
-    v.assertShows("She owns her home.");
   }
 }

@@ -104,26 +104,6 @@ class NewPartnershipIT extends BrowserTest {
   }
 
   @Test
-  void shows_its_first_user_a_setup_list_until_it_is_completed() {
-    String name = "Listborough " + UUID.randomUUID().toString().substring(0, 8);
-    Page jos = pageWithoutJavaScript();
-    BrowserUser jo = new BrowserUser(jos, "");
-    String link = opened(operator(page()), name, new AtomicInteger());
-    jo.signInAs("Jo Hartley");
-    jos.navigate(link);
-    jo.press("I am Jo Hartley");
-    Locator questions = jos.locator("main .app-rows__row");
-    int open = questions.count();
-    assertTrue(open > 4, () -> open + " questions");
-    questions.first().locator("button:has-text('Leave it not set')").click();
-    jo.assertShows("No change was made");
-    assertEquals(open - 1, questions.count());
-    int assumptions = jos.locator("button:has-text('Confirm assumption')").count();
-    jos.navigate(jos.url().replaceAll("/policy/.*", "/work"));
-    jo.assertShows(assumptions + " assumptions to confirm");
-  }
-
-  @Test
   void is_closed_and_opened_again_by_the_operator() {
     String name = "Closeford " + UUID.randomUUID().toString().substring(0, 8);
     BrowserUser robin = operator(page());

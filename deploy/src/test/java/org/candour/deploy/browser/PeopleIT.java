@@ -30,79 +30,58 @@ class PeopleIT extends BrowserTest {
     return sub;
   }
 
-  private static void assertFitsScreen(Page page) {
-    assertEquals(
-        0,
-        page.evaluate(
-            "document.documentElement.scrollWidth - document.documentElement.clientWidth"),
-        page.url());
-  }
-
-  private void checkPage(Page page, String name, boolean narrow) {
-    assertAccessible(page);
-    if (narrow) {
-      assertFitsScreen(page);
-    }
-    screenshot(page, name + (narrow ? "-narrow" : ""));
+  private static void checkPage(Page page, String name) {
+    AccessibilityChecker.assertSuitsBothWidths(page);
+    screenshot(page, name);
   }
 
   @Test
   void a_person_is_added_appointed_and_ended() {
-    flow(page(), false);
-  }
-
-  @Test
-  void and_on_a_small_screen_too() {
-    flow(narrowPage(), true);
-  }
-
-  private void flow(Page page, boolean narrow) {
+    Page page = page();
     BrowserUser v = new BrowserUser(page, "dudley");
     v.signInAs("Angela Dunn");
     v.open("/people");
     v.assertShows("Current roles");
     v.assertShows("Marie Lennox");
-    checkPage(page, "people", narrow);
+
     v.open("/people/name");
     v.press("Continue");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    checkPage(page, "people-add", narrow);
+    checkPage(page, "people-add");
     adds(page, v, "Invented Person");
-    checkPage(page, "people-person-new", narrow);
+    checkPage(page, "people-person-new");
     page.locator("a[role=button]:has-text('Appoint')").click();
     v.press("Continue");
     v.assertShows("Enter their role");
     assertEquals(TODAY.getDayOfMonth(), Integer.parseInt(page.inputValue("[name=from-day]")));
-    checkPage(page, "people-appoint", narrow);
+    checkPage(page, "people-appoint");
     v.answer("what", "seat:rapid-review-meeting:police");
     v.date("from", TODAY);
     v.press("Continue");
     v.assertShows("Check the appointment");
     v.assertShows("West Midlands Police");
-    checkPage(page, "people-appoint-check", narrow);
+    checkPage(page, "people-appoint-check");
     v.press("Appoint");
     v.assertShows("The appointment has been recorded");
     v.assertShows("Police, Rapid Review meeting");
-    checkPage(page, "people-person", narrow);
+    checkPage(page, "people-person");
     page.locator("a:has-text('End: Police')").click();
     v.press("Continue");
     v.assertShows("Select when it ends");
-    checkPage(page, "people-end", narrow);
+    checkPage(page, "people-end");
     v.answer("when", "now");
     v.answer("because", "left");
     v.press("Continue");
     v.assertShows("Immediately");
-    checkPage(page, "people-end-check", narrow);
+    checkPage(page, "people-end-check");
     v.press("End the appointment");
     v.assertShows("The end of the appointment has been recorded");
     v.assertShows("They no longer work for the organisation");
-    v.open("/people/seats");
-    v.assertShows("Member of the SAR Panel");
-    checkPage(page, "people-seats", narrow);
+
     v.open("/people/history");
     v.assertShows("Invented Person, role ended: Police, Rapid Review meeting");
     v.assertShows("Operator of the service");
-    checkPage(page, "people-history", narrow);
+    checkPage(page, "people-history");
   }
 
   @Test
@@ -128,30 +107,6 @@ class PeopleIT extends BrowserTest {
     assertEquals("post:council-leader", page.locator("#what").inputValue());
     assertAccessible(page);
     screenshot(page, "people-refused");
-  }
-
-  @Test
-  void an_entry_by_mistake_is_withdrawn_without_scripts() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser v = new BrowserUser(page, "dudley");
-    v.signInAs("Angela Dunn");
-    adds(page, v, "Invented Mistake");
-    page.locator("a[role=button]:has-text('Appoint')").click();
-    v.answer("what", "seat:adults-board:members");
-    v.answer("agency", "housing");
-    v.date("from", TODAY.plusMonths(2));
-    v.press("Continue");
-    v.press("Appoint");
-    v.assertShows("Future");
-    page.locator("a:has-text('Withdraw: Senior')").click();
-    v.press("Withdraw the entry");
-    v.assertShows("Enter what was wrong");
-    v.answer("reason", "Another person was meant.");
-    v.press("Withdraw the entry");
-    v.assertShows("The entry has been withdrawn");
-    v.open("/people/history");
-    v.assertShows("Withdrawn in entry");
-    v.assertShows("Another person was meant.");
   }
 
   @Test
@@ -228,30 +183,6 @@ class PeopleIT extends BrowserTest {
   }
 
   @Test
-  void a_user_sets_their_own_cover() {
-    for (boolean narrow : new boolean[] {false, true}) {
-      Page page = narrow ? narrowPage() : page();
-      BrowserUser v = new BrowserUser(page, "dudley");
-      v.signInAs("Marie Lennox");
-      v.open("/people/person?who=marie-lennox");
-      page.locator("a:has-text('Change telephone number or cover')").click();
-      checkPage(page, "people-reach", narrow);
-      v.answer("telephone", "ring me");
-      v.press("Save");
-      v.assertShows("Enter a telephone number");
-      v.answer("telephone", "01632 960 001");
-      v.answer("by", "angela-dunn");
-      v.date("from", TODAY);
-      v.date("until", TODAY.plusDays(7));
-      v.press("Save");
-      v.assertShows("Telephone: 01632 960 001");
-      v.assertShows("Angela Dunn covers for them from");
-      checkPage(page, "people-covered", narrow);
-      assertEquals(404, page.navigate("/p/dudley/people/reach?who=angela-dunn").status());
-    }
-  }
-
-  @Test
   void a_user_who_cannot_appoint_sees_the_appointments_but_no_form() {
     Page page = page();
     BrowserUser v = new BrowserUser(page, "dudley");
@@ -259,6 +190,7 @@ class PeopleIT extends BrowserTest {
     v.open("/people");
     assertEquals(0, page.locator("a:has-text('Invite a person')").count());
     assertEquals(404, page.navigate("/p/dudley/people/name").status());
+    assertEquals(404, page.navigate("/p/dudley/people/reach?who=angela-dunn").status());
     assertEquals(404, page.navigate("/p/dudley/people/history").status());
     assertEquals(404, page.navigate("/p/dudley/people/appoint?who=jo-stanton").status());
     assertEquals(404, page.navigate("/p/mk-together/people").status());

@@ -1,6 +1,5 @@
 package org.candour.deploy.browser;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Page;
@@ -11,48 +10,35 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A policy is changed on its pages:")
+@Tag("long")
 class PolicyDraftIT extends BrowserTest {
 
   @Test
-  @Tag("long")
-  void written_by_one_and_approved_by_another_without_scripts() {
-    flow(pageWithoutJavaScript(), farFutureDate(), false);
-  }
-
-  @Test
-  @Tag("long")
-  void and_with_them_on_a_small_screen() {
-    flow(narrowPage(), farFutureDate().plusDays(1), true);
-  }
-
-  /**
-   * Runs the whole flow.
-   *
-   * @param looks whether to check each page too, which needs JavaScript
-   */
-  private void flow(Page page, LocalDate from, boolean looks) {
+  void written_by_one_and_approved_by_another() {
+    Page page = page();
+    LocalDate from = farFutureDate();
     BrowserUser v = new BrowserUser(page, "stockport");
     v.signInAs("Fiona Grant");
     v.open("/policy");
     page.locator("a:has-text('Change this policy')").click();
-    checkPage(looks, page, "draft-none");
+    checkPage(page, "draft-none");
     v.press("Start a draft");
     v.assertShows("Your current policy has not changed");
 
     page.locator("a:has-text('or edit it as text')").click();
     v.editsDraftText(
         text -> text.replace("referral: Form A", "referral: Form " + from.getDayOfMonth()));
-    checkPage(looks, page, "draft-text");
+    checkPage(page, "draft-text");
     v.press("Save");
     v.assertShows("One sentence changed");
     v.assertShows("Referral: Form " + from.getDayOfMonth());
-    checkPage(looks, page, "draft");
+    checkPage(page, "draft");
 
     page.locator("a:has-text('Send it for approval')").click();
     v.press("Send for approval");
     v.assertShows("Enter the date it takes effect");
     v.date("from", from);
-    checkPage(looks, page, "draft-send");
+    checkPage(page, "draft-send");
     v.press("Send for approval");
     v.assertShows("Awaiting approval");
     assertFalse(page.content().contains("Approve it,"), "the author cannot approve it");
@@ -60,11 +46,11 @@ class PolicyDraftIT extends BrowserTest {
     v.signInAs("Ben Yardley");
     v.assertShows("Your tasks");
     page.locator("a:has-text('Approve or return version')").click();
-    checkPage(looks, page, "proposal");
+    checkPage(page, "proposal");
     v.answer("answer", "approve");
     v.press("Confirm decision");
     v.assertShows("Approved, not yet in force");
-    checkPage(looks, page, "versions");
+    checkPage(page, "versions");
 
     page.locator("a:has-text('Withdraw')").first().click();
     v.answer("reason", "It was a test.");
@@ -77,16 +63,8 @@ class PolicyDraftIT extends BrowserTest {
     return TestClock.today().plusDays(600);
   }
 
-  private void checkPage(boolean looks, Page page, String name) {
-    if (!looks) {
-      return;
-    }
-    assertAccessible(page);
-    assertEquals(
-        0,
-        page.evaluate(
-            "document.documentElement.scrollWidth - document.documentElement.clientWidth"),
-        page.url());
+  private static void checkPage(Page page, String name) {
+    AccessibilityChecker.assertSuitsBothWidths(page);
     screenshot(page, "policy-" + name);
   }
 }

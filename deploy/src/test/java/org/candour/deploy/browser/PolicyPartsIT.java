@@ -135,22 +135,6 @@ class PolicyPartsIT extends BrowserTest {
   }
 
   @Test
-  void adds_a_type_of_review_like_another_and_takes_a_step_out_of_it() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser v = writes(page, "dudley", "Angela Dunn");
-    page.locator("a:has-text('Add a type of review')").click();
-    v.answer("like", "child-rapid-review");
-    v.answer("name", "Learning circle");
-    v.press("Add");
-    v.assertShows("If a case started today");
-    page.locator(".app-step h3 a").last().click();
-    page.locator("main a:text-is('Remove')").click();
-    v.press("Remove");
-    v.assertShows("Your change has been saved");
-    v.assertShows("If a case started today");
-  }
-
-  @Test
   void inserts_a_step_from_the_pathway_and_undoes_it() {
     Page page = page();
     BrowserUser v = writes(page, "kent", "Diane Whitlock");

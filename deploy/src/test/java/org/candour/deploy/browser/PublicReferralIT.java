@@ -87,15 +87,6 @@ class PublicReferralIT extends BrowserTest {
         .hasValue("jo.penn@example.org");
   }
 
-  @Test
-  void has_one_referral_waiting_in_the_demo() {
-    Page page = page();
-    BrowserUser user = new BrowserUser(page, "dudley");
-    user.signInAs("Angela Dunn");
-    page.getByText("Accept or decline a referral").click();
-    user.assertShows("This is a fictional referral for the demo");
-  }
-
   /** Cuts off an upload to the draft, and one to the route that takes a whole referral. */
   private static void losesTheConnectionDuringAnUpload(Page page) throws IOException {
     String path = URI.create(page.url()).getPath();

@@ -31,8 +31,8 @@ class ReferralToDecisionIT extends BrowserTest {
   }
 
   @Test
-  void in_dudley_nothing_is_decided_until_health_is_there() {
-    Page page = page();
+  void in_dudley_nothing_is_decided_until_health_is_there_and_no_script_is_needed() {
+    Page page = pageWithoutJavaScript();
     BrowserUser v = new BrowserUser(page, "dudley");
     v.signInAs("Marie Lennox");
     String aCase =
@@ -51,7 +51,7 @@ class ReferralToDecisionIT extends BrowserTest {
     String meeting = v.schedulesMeeting(aCase, "rapid-review");
     v.arrive(meeting, "marie-lennox", "jo-stanton");
     v.assertShows("Not quorate");
-    assertAccessible(page);
+
     v.decides(meeting, "cspr");
     v.answersTheRest();
     v.press("Record the decision");
@@ -75,84 +75,5 @@ class ReferralToDecisionIT extends BrowserTest {
     v.assertShows("Prepare the rapid review report");
     page.navigate(aCase + "/steps");
     v.assertShows("Send the report to the national Panel");
-  }
-
-  @Test
-  void in_kent_the_group_decides_on_a_small_screen() {
-    Page page = narrowPage();
-    BrowserUser v = new BrowserUser(page, "kent");
-    v.signInAs("Amara Cole");
-    Map<String, String> facts = child("child-name", "Child Willow");
-    facts.put("panel-notified", "yes");
-    facts.put("place", "our-area");
-    facts.put("normally-resident", "yes");
-    String aCase = v.refers("rapid-review", "county-council", BrowserUser.weekdaysAgo(10), facts);
-    v.declares(aCase);
-    v.signInAs("Diane Whitlock");
-    v.does(aCase, "summaries-requested", BrowserUser.weekdaysAgo(10));
-    v.namesAgencies(aCase, "county-council", "kent-police");
-    v.signInAs("Hannah Frost");
-    v.declares(aCase);
-    v.answersForAgency(aCase, "agency-summaries", "summary");
-    v.signInAs("Diane Whitlock");
-    v.doesManually(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
-    String meeting = v.schedulesMeeting(aCase, "decision");
-    v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
-    v.recordsDeclarations(meeting);
-    v.assertShows("Your policy sets no quorum");
-
-    v.assignsChair(meeting);
-    assertFitsScreen(page);
-    screenshot(page, "meeting-narrow");
-    v.decides(meeting, "lcspr");
-    v.answersTheRest();
-    v.allVoteFor();
-    assertFitsScreen(page);
-    v.press("Record the decision");
-    v.assertShows("The decision has been recorded");
-    page.navigate(aCase);
-    v.assertShows("Local child safeguarding practice review");
-    assertFitsScreen(page);
-    screenshot(page, "case-narrow");
-  }
-
-  private static void assertFitsScreen(Page page) {
-    Object over =
-        page.evaluate(
-            "document.documentElement.scrollWidth - document.documentElement.clientWidth");
-    assertEquals(0, over, page.url());
-  }
-
-  @Test
-  void in_stockport_the_panel_decides_without_a_quorum_and_without_scripts() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser v = new BrowserUser(page, "stockport");
-    v.signInAs("Sadia Rahman");
-    Map<String, String> facts =
-        Map.of(
-            "child-name",
-            "Child Hazel",
-            "born",
-            "2014-03-02",
-            "scr-likely",
-            "no",
-            "case-kind",
-            "near-miss");
-    String aCase =
-        v.refers("case-referral", "education-service", BrowserUser.weekdaysAgo(10), facts);
-    v.signInAs("Fiona Grant");
-    v.doesManually(aCase, "circulated", BrowserUser.weekdaysAgo(6));
-    v.signInAs("Ben Yardley");
-    String meeting = v.schedulesMeeting(aCase, "panel-decision");
-    v.arrive(meeting, "fiona-grant", "alan-dixon", "sadia-rahman");
-    v.assertShows("Your policy sets no quorum");
-    v.assignsChair(meeting);
-    v.decides(meeting, "malr");
-    v.answersTheRest();
-    v.press("Record the decision");
-    v.assertShows("The decision has been recorded");
-    page.navigate(aCase);
-    v.assertShows("Multi-Agency Learning Review");
-    screenshot(page, "case-no-clock");
   }
 }

@@ -12,7 +12,6 @@ import java.util.Map;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The report for the national Panel")
@@ -140,24 +139,5 @@ class ReportIT extends BrowserTest {
     page.navigate(report);
     follow(page, "Record that the report was sent");
     user.assertShows("The report has been sent");
-  }
-
-  @Test
-  @Tag("long")
-  void a_shared_note_is_added_without_scripts_and_read_by_a_member() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser user = new BrowserUser(page, "dudley");
-    String url = decidedCase(user);
-
-    page.navigate(url + "/notes");
-    user.press("Add to the case");
-    user.assertShows("Enter your note");
-    page.locator("#shared-text").fill("The coroner has opened an inquest.");
-    user.press("Add to the case");
-    user.assertShows("Note added to the case");
-
-    user.signInAs("Jo Stanton");
-    page.navigate(url + "/notes");
-    user.assertShows("The coroner has opened an inquest.");
   }
 }

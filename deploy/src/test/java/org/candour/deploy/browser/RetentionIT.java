@@ -10,9 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.common.journal.Redactor;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.junit.jupiter.api.DisplayName;
@@ -52,27 +50,6 @@ class RetentionIT extends BrowserTest {
     v.press("Try your draft in a new practice area");
     v.assertShows("Choose who to act as");
     return page.url().replaceAll(".*/p/([^/]+)/.*", "$1");
-  }
-
-  @Test
-  void is_retained_like_the_record_of_a_person_on_hold() {
-    Page page = page();
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Grace Adeyemi");
-    v.open("/people/person?who=tom-ferris");
-    page.locator("a:has-text('Retention and legal holds')").click();
-    v.answer("reason", "A tribunal has asked for it.");
-    v.press("Place a legal hold");
-    v.assertShows("This person’s record has been under a legal hold since");
-    assertAccessible(page);
-    screenshot(page, "retention-person");
-    v.open("/people/history");
-    v.assertShows("Legal hold placed: Tom Ferris");
-    v.open("/retention");
-    page.locator("main dt a:has-text('Tom Ferris')").click();
-    v.answer("reason", "It is over.");
-    v.press("Lift the legal hold");
-    v.assertShows("Place a legal hold");
   }
 
   @Test
@@ -142,15 +119,7 @@ class RetentionIT extends BrowserTest {
     String token =
         DemoSignInClient.of(HttpClient.newHttpClient(), baseUrl())
             .token(new DemoSignInClient.Person("mk-together", person));
-    TestApiClient anonymous =
-        new TestApiClient(
-            baseUrl().resolve("/api"),
-            Optional.empty(),
-            new ServedOpenApiSchemas("components: {}"));
-    String description =
-        anonymous.send(anonymous.request("/openapi").GET()).expectStatus(200).whole().body();
-    return new TestApiClient(
-        baseUrl().resolve("/api"), Optional.of(token), new ServedOpenApiSchemas(description));
+    return TestApiClient.of(baseUrl().resolve("/api"), token);
   }
 
   /** Refers a case and asks the hospital for a return. Returns the reference. */

@@ -1,7 +1,6 @@
 package org.candour.deploy.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
 import java.time.Month;
@@ -15,62 +14,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ScrutinyIT extends BrowserTest {
   private static final String CASES = "tbody th a";
-
-  private void checkPage(Page page, String name, boolean narrow) {
-    assertAccessible(page);
-    if (narrow) {
-      assertEquals(
-          0,
-          page.evaluate(
-              "document.documentElement.scrollWidth - document.documentElement.clientWidth"),
-          page.url());
-    }
-    screenshot(page, "scrutiny-" + name + (narrow ? "-narrow" : ""));
-  }
-
-  @Test
-  void compares_and_looks_at_reviews_and_notes() {
-    browse(page(), false);
-  }
-
-  @Test
-  void and_on_a_small_screen_too() {
-    browse(narrowPage(), true);
-  }
-
-  private void browse(Page page, boolean narrow) {
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Imran Qureshi");
-    assertEquals(200, page.navigate("/scrutiny").status());
-    v.assertShows("Download this comparison");
-    checkPage(page, "compare", narrow);
-    for (String name : List.of("home", "concerns", "audits", "recommendations", "diary")) {
-      assertEquals(200, page.navigate("/scrutiny/" + name).status());
-      checkPage(page, name, narrow);
-    }
-    v.open("/scrutiny");
-    checkPage(page, "reviews", narrow);
-    page.locator("nav a:has-text('Deadlines missed')").click();
-    checkPage(page, "reviews-late", narrow);
-    v.open("/scrutiny");
-    String aCase = page.locator(CASES).first().getAttribute("href");
-    assertEquals(200, page.navigate(aCase + "/scrutiny").status());
-    v.assertShows("Add a note");
-    checkPage(page, "notes", narrow);
-    v.press("Record the note");
-    assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("Select the type of note");
-    checkPage(page, "notes-errors", narrow);
-    v.answer("note", "challenge");
-    v.answer("text", "Why was housing not asked?");
-    v.press("Record the note");
-    v.assertShows("Awaiting the partnership’s response.");
-    checkPage(page, "notes-challenge", narrow);
-    v.signInAs("Grace Adeyemi");
-    page.navigate(aCase + "/scrutiny");
-    v.assertShows("Your answer");
-    checkPage(page, "notes-to-answer", narrow);
-  }
 
   @Test
   void challenges_a_section_and_its_author_answers_in_the_editor() {
@@ -91,7 +34,7 @@ class ScrutinyIT extends BrowserTest {
     user.signInAs("Leon Baptiste");
     user.open(report + "/sections/voices");
     user.assertShows("Challenge to answer");
-    checkPage(page, "challenged-section", false);
+    assertAccessible(page);
     user.answer("text", "Twelve young people spoke to us alone.");
     user.press("Send answer");
     user.assertShows("Enter your answer");
