@@ -6,10 +6,10 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.deploy.browser.AccessibilityChecker;
+import org.candour.deploy.browser.BrowserTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -70,10 +70,7 @@ abstract class AbstractKeycloakTest {
   }
 
   static void check(Page page, String screenshot) {
-    page.screenshot(
-        new Page.ScreenshotOptions()
-            .setPath(Path.of("target/screenshots", screenshot + ".png"))
-            .setFullPage(true));
+    BrowserTest.screenshot(page, screenshot);
     AccessibilityChecker.assertNoViolations(page);
   }
 

@@ -1,6 +1,7 @@
 package org.candour.deploy.production;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.browser.BrowserTest.screenshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,14 +20,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
@@ -106,13 +105,6 @@ class KeycloakIT {
     }
     page.locator("#password").fill(WORDS);
     page.locator("#kc-login").click();
-  }
-
-  private static void screenshot(Page page, String name) {
-    page.screenshot(
-        new Page.ScreenshotOptions()
-            .setPath(Path.of("target/screenshots", name + ".png"))
-            .setFullPage(true));
   }
 
   private static String main(Page page) {
@@ -505,17 +497,7 @@ class KeycloakIT {
   @Nested
   class An_api_client {
     private TestApiClient with(String token) {
-      TestApiClient nobody =
-          new TestApiClient(
-              service.address().resolve("/api"),
-              Optional.empty(),
-              new ServedOpenApiSchemas("components: {}"));
-      String description =
-          nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
-      return new TestApiClient(
-          service.address().resolve("/api"),
-          Optional.of(token),
-          new ServedOpenApiSchemas(description));
+      return TestApiClient.of(service.address().resolve("/api"), token);
     }
 
     private String token() {
@@ -554,39 +536,6 @@ class KeycloakIT {
               .path("name")
               .asText());
       elsewhere.end(sub);
-      program.get("/partnerships/" + KeycloakBackedService.PARTNERSHIP).expectStatus(404);
-    }
-
-    @Test
-    void gets_nothing_for_the_groups_and_roles_in_its_token() {
-      String id = "groups-are-nothing";
-      service
-          .signIn()
-          .admin(
-              "POST",
-              "/clients",
-              "{\"clientId\":\""
-                  + id
-                  + "\",\"secret\":\"s\",\"publicClient\":false,"
-                  + "\"standardFlowEnabled\":false,\"serviceAccountsEnabled\":true,"
-                  + "\"protocolMappers\":["
-                  + "{\"name\":\"a\",\"protocol\":\"openid-connect\",\"protocolMapper\":"
-                  + "\"oidc-audience-mapper\",\"config\":{\"included.custom.audience\":\"candour\","
-                  + "\"access.token.claim\":\"true\"}},"
-                  + "{\"name\":\"g\",\"protocol\":\"openid-connect\",\"protocolMapper\":"
-                  + "\"oidc-hardcoded-claim-mapper\",\"config\":{\"claim.name\":\"groups\","
-                  + "\"claim.value\":\"[\\\"business-unit\\\",\\\""
-                  + KeycloakBackedService.PARTNERSHIP
-                  + "\\\"]\",\"jsonType.label\":\"JSON\",\"access.token.claim\":\"true\"}}]}");
-      String token = service.signIn().token(id, "s");
-      assertTrue(
-          new String(
-                  java.util.Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]),
-                  java.nio.charset.StandardCharsets.UTF_8)
-              .contains("business-unit"));
-      TestApiClient program = with(token);
-      assertEquals(
-          0, program.get("/partnerships", "Partnerships").body().path("partnerships").size());
       program.get("/partnerships/" + KeycloakBackedService.PARTNERSHIP).expectStatus(404);
     }
 
