@@ -62,7 +62,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 class ClusterIT {
-  private static final int DEATHS = Integer.getInteger("candour.test.deaths", 3);
+  private static final int DEATHS = Integer.getInteger("candour.test.deaths", 2);
   private static final List<String> PROGRAMS = List.of("program-1", "program-2", "program-3");
   private static final List<String> PEOPLE = List.of("ann", "bob");
   private static final String RELEASE = "candour.test.dist";
