@@ -43,22 +43,23 @@ import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.SigningKey;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Run by {@code deploy/binary-log}, with a database server that is not bundled. */
-@EnabledIfSystemProperty(named = "candour.test.logging-server", matches = ".+")
+/** Runs on the bundled MariaDB, or on the server that {@code deploy/binary-log} names. */
 @DisplayName("A backup and the server's binary log")
 @Tag("long")
 class BinaryLogIT {
   private static final PartnershipId KENT = new PartnershipId("kent");
   private static final int WRITERS = 4;
+  private static final String SERVER = System.getProperty("candour.test.logging-server", "");
 
   private final AtomicInteger writes = new AtomicInteger();
   private final Path programs =
-      Path.of(System.getProperty("candour.test.logging-server", "")).toAbsolutePath();
-  private final Path binlog = Path.of(System.getProperty("candour.test.binlog", ""));
+      (SERVER.isEmpty()
+              ? Path.of(System.getProperty("candour.test.dist"), "mariadb")
+              : Path.of(SERVER))
+          .toAbsolutePath();
   private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID());
 
   /**
@@ -66,7 +67,7 @@ class BinaryLogIT {
    * a backup of MySQL records GTIDs instead of a position.
    */
   @ParameterizedTest(name = "with the REPLICATION CLIENT privilege: {0}")
-  @ValueSource(booleans = {true, false})
+  @MethodSource("privileges")
   void together_restore_to_the_last_second(boolean privileged) throws Exception {
     try (BinlogServer from = BinlogServer.start(programs);
         BinlogServer to = BinlogServer.start(programs)) {
@@ -95,9 +96,19 @@ class BinaryLogIT {
       }
       assertEquals("0", restore(to));
       assertTrue(!checksums(from).equals(checksums(to)), "something was written since the backup");
-      to.replay(binlog, from, logPosition(from));
+      to.replay(logReader(), from, logPosition(from));
       assertEquals(checksums(from), checksums(to));
     }
+  }
+
+  static List<Boolean> privileges() {
+    return SERVER.isEmpty() ? List.of(false) : List.of(true, false);
+  }
+
+  private static Path logReader() throws IOException, InterruptedException {
+    return SERVER.isEmpty()
+        ? Downloads.fromDebian("mariadb-client").resolve("usr/bin/mariadb-binlog")
+        : Path.of(System.getProperty("candour.test.binlog"));
   }
 
   private void awaitMoreWrites() {
