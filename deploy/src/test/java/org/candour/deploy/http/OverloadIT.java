@@ -24,7 +24,7 @@ class OverloadIT extends AbstractHttpTestCase {
   /** More than a partnership may run on a node of any size. */
   private static final int READS = 13;
 
-  private static final String SLEEP = "select sleep(60)";
+  private static final String SLEEP = "select sleep(300)";
   private static final String NAME = "fact-subject-name";
 
   private final DatabaseClient database = new DatabaseClient(SharedService.get().home());

@@ -15,7 +15,7 @@ import java.util.Optional;
  * malformed input such as a forged Host, a broken escape or an invalid header.
  */
 record RawHttpResponse(int status, List<String> headers, String body) {
-  private static final int PATIENCE = 60_000;
+  private static final int PATIENCE = 300_000;
 
   /**
    * Sends the request and reads the response. After refusing a request unread, the service keeps

@@ -41,9 +41,8 @@ final class RawHttpUser {
             .strip();
     assertEquals(
         303, retryingIfRateLimited(() -> caller.post("/sign-in", "person", person)).status());
-    caller.get(
-        "/accessibility"); // fetches a new CSRF token: forms opened before sign-in are no longer
-    // valid
+    // Signing in replaces the CSRF token, and a busy service may refuse the page with the new one.
+    Polling.until("a page is served", () -> caller.get("/accessibility").status() == 200);
     return caller;
   }
 
