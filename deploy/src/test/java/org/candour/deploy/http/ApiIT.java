@@ -18,6 +18,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,9 @@ class ApiIT {
   private static final String ANSWER_TAG = "Candour-Answer-Tag";
   private static final String[] GZIP = {"Accept-Encoding", "gzip"};
 
+  /** By person, because signing is slow. */
+  private static final Map<String, String> TOKENS = new HashMap<>();
+
   private static URI api;
   private static Properties settings;
   private static ServedOpenApiSchemas schemas;
@@ -64,7 +68,9 @@ class ApiIT {
   }
 
   private TestApiClient as(String person) {
-    return with(Optional.of(token(person, issuer(), "candour", Instant.now())));
+    return with(
+        Optional.of(
+            TOKENS.computeIfAbsent(person, id -> token(id, issuer(), "candour", Instant.now()))));
   }
 
   private TestApiClient with(Optional<String> token) {
@@ -1601,17 +1607,15 @@ class ApiIT {
                     + "'}")
             .expectStatus(403);
     assertTrue(self.reasons().contains("You cannot give yourself a role"), self::reasons);
-    JsonNode held = appointmentsOf(dudley.get(DUDLEY + "/people").body(), "sunita-bains");
     endAppointmentInDudley("sunita-bains").expectStatus(200);
     TestApiClient.ApiResponse last = endAppointmentInDudley("angela-dunn").expectStatus(422);
     assertTrue(last.reasons().contains("no one in the business unit"), last::reasons);
 
     // Other tests on this demo need her.
-    people(
-            dudley,
-            "{'do':'appoint','person':'sunita-bains','kind':'post','agency':%s,'post':%s,'from':'%s'}"
-                .formatted(held.path("agency"), held.path("post"), today()))
-        .expectStatus(200);
+    TestApiClient.ApiResponse seen = dudley.get(DUDLEY + "/people");
+    long end = appointmentsOf(seen.body(), "sunita-bains").path("endPlace").asLong();
+    String withdrawal = "{'do':'withdraw-appointment','place':" + end + "}";
+    people(dudley, withdrawal, "If-Match", seen.header("ETag")).expectStatus(200);
   }
 
   private TestApiClient.ApiResponse endAppointmentInDudley(String person) {
