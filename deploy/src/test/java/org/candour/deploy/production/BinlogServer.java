@@ -65,7 +65,8 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
     BinlogServer server = new BinlogServer(programs, data, port, process);
     server.awaitReady();
     server.run(
-        "create database candour character set utf8mb4; create user "
+        ExternalDatabaseFixture.NOBODY
+            + "create database candour character set utf8mb4; create user "
             + OWNER
             + " identified by '"
             + PASSWORD
