@@ -152,7 +152,7 @@ class BinaryLogIT {
   }
 
   private ServiceStorage storage() throws IOException {
-    Path key = folder.resolve("heads.pem");
+    Path key = Files.createDirectories(folder).resolve("heads.pem");
     if (!Files.exists(key)) {
       Files.writeString(key, SigningKey.generate().pem());
     }
