@@ -17,7 +17,6 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -87,11 +86,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
     }
     begins.execute(
         meeting, CommandOptions.now(), new AttendanceCommand.TakeChair(new PersonId("director")));
-    Casework decides =
-        new Casework(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(policy)),
-            before.minutes(30)::now);
+    Casework decides = new Casework(db.store(), db.cache(policy), before.minutes(30)::now);
     done(
         decides
             .meetings()

@@ -46,6 +46,11 @@ public record PanelFixture(TestStore db, Instant now) {
   }
 
   public Casework casework() {
+    return new Casework(db.store(), db.cache(), () -> now);
+  }
+
+  /** Returns the services of a node that has read nothing yet. */
+  public Casework newNode() {
     return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now);
   }
 

@@ -16,7 +16,6 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.framework.Framework;
@@ -33,8 +32,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   public static final String EVENT = "Covert visit to the flat.";
 
   public Casework casework() {
-    return new Casework(
-        at.db().store(), new ReferenceDataCache(new StubPolicyTextService(framework)), at::now);
+    return new Casework(at.db().store(), at.db().cache(framework), at::now);
   }
 
   public RestrictableReturn send() {

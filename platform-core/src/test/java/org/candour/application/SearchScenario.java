@@ -22,7 +22,6 @@ import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.domain.criteria.Value;
@@ -48,11 +47,7 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
 
   public AttachmentService attachments() {
     FileStorageConfig storage = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
-    return new AttachmentService(
-        panel.db().store(),
-        new ReferenceDataCache(new StubPolicyTextService()),
-        panel::now,
-        storage);
+    return new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, storage);
   }
 
   public String refer(String name, String summary) {

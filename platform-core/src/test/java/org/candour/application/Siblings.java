@@ -12,7 +12,6 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.domain.criteria.Value;
@@ -59,8 +58,7 @@ public record Siblings(PanelFixture at, Framework framework, String reference) {
   }
 
   public Casework casework() {
-    return new Casework(
-        at.db().store(), new ReferenceDataCache(new StubPolicyTextService(framework)), at::now);
+    return new Casework(at.db().store(), at.db().cache(framework), at::now);
   }
 
   public TenantUser manager() {

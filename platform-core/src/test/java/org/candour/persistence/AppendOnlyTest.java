@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.candour.application.common.store.admin.ClosingRow;
 import org.candour.application.common.store.admin.ProvisioningRepository;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +21,8 @@ class AppendOnlyTest {
   private static final int NO_RIGHT_TO_COLUMN = 1143;
   private static final String STOPPED_BY_TRIGGER = "45000";
 
-  @BeforeEach
-  void write_one_of_each(TestStore db) {
+  @BeforeAll
+  static void write_one_of_each(TestStore db) {
     String subject = db.openCase(db.here());
     db.run(
         tx -> {

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -259,7 +258,7 @@ public final class AuditTrailFixture {
   public static void tamper(TestStore db, PartnershipId partnership, String... statements) {
     try (Connection owner = db.server().asOwner();
         Statement statement = owner.createStatement()) {
-      Map<String, String> triggers = triggers(owner);
+      Map<String, String> triggers = triggers(owner, String.join(" ", statements));
       statement.execute("set foreign_key_checks = 0");
       for (String name : triggers.keySet()) {
         statement.execute("drop trigger " + name);
@@ -278,16 +277,17 @@ public final class AuditTrailFixture {
     }
   }
 
-  private static Map<String, String> triggers(Connection owner) {
+  /** Returns the definitions of the triggers on the tables that the statements name. */
+  private static Map<String, String> triggers(Connection owner, String statements) {
     Sql sql = new Sql(owner);
     List<String> names =
         sql.query(
             "select trigger_name from information_schema.triggers where trigger_schema ="
-                + " database()",
+                + " database() and instr(?, event_object_table) > 0",
             row -> row.getString(1),
-            List.of());
+            List.of(statements));
     Map<String, String> triggers = new HashMap<>();
-    for (String name : new ArrayList<>(names)) {
+    for (String name : names) {
       triggers.put(
           name,
           sql.query("show create trigger " + name, row -> row.getString(3), List.of()).get(0));

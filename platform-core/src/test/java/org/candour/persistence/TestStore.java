@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.AccessLogRowFixture;
 import org.candour.application.common.store.AccessScope;
@@ -28,8 +31,10 @@ import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.StoredValue;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailureException;
@@ -37,7 +42,11 @@ import org.candour.proof.ByteString;
 
 /** A store with two open partnerships that no other test uses, with factories for test rows. */
 public record TestStore(
-    DatabaseServer server, CloseableStore store, PartnershipId here, PartnershipId there) {
+    DatabaseServer server,
+    CloseableStore store,
+    PartnershipId here,
+    PartnershipId there,
+    Map<Framework, ReferenceDataCache> caches) {
   private static final AtomicLong IDS = new AtomicLong();
   public static final Instant NOW = Instant.parse("2026-01-14T09:15:00.123456Z");
   public static final PersonId SAM = new PersonId("sam");
@@ -59,32 +68,44 @@ public record TestStore(
             server,
             store,
             new PartnershipId("here-" + number),
-            new PartnershipId("there-" + number));
-    made.open(made.here);
-    made.open(made.there);
+            new PartnershipId("there-" + number),
+            new ConcurrentHashMap<>());
+    made.run(tx -> List.of(made.here, made.there).forEach(partnership -> open(tx, partnership)));
     return made;
   }
 
-  private void open(PartnershipId partnership) {
-    run(
-        tx -> {
-          tx.partnerships().open(partnership, "Partnership " + partnership, NOW);
-          tx.partnerships()
-              .publish(
-                  partnership,
-                  new StoredFramework(
-                      1,
-                      LocalDate.of(2026, 1, 1),
-                      ByteString.utf8("name: " + partnership),
-                      sha(),
-                      NOW));
-          tx.partnerships()
-              .saveCalendar(partnership, new StoredCalendar(1, NOW, ByteString.utf8("")));
-        });
+  private static void open(Store.Tx tx, PartnershipId partnership) {
+    tx.partnerships().open(partnership, "Partnership " + partnership, NOW);
+    tx.partnerships()
+        .publish(
+            partnership,
+            new StoredFramework(
+                1, LocalDate.of(2026, 1, 1), ByteString.utf8("name: " + partnership), sha(), NOW));
+    tx.partnerships().saveCalendar(partnership, new StoredCalendar(1, NOW, ByteString.utf8("")));
+  }
+
+  /** Returns the store as the other partnership sees it. */
+  public TestStore swapped() {
+    return new TestStore(server, store, there, here, caches);
+  }
+
+  /** Returns the cache of a node that runs the fictional partnership's first policy. */
+  public ReferenceDataCache cache() {
+    return cache(Northshire.FIRST);
+  }
+
+  /**
+   * Returns the cache of a node that reads every policy text as this framework. The services of one
+   * test share it, as those of a node do. A node notices a change to its people only through the
+   * journal, so each transaction or SQL statement that the test runs here starts new caches.
+   */
+  public ReferenceDataCache cache(Framework framework) {
+    return caches.computeIfAbsent(
+        framework, policy -> new ReferenceDataCache(new StubPolicyTextService(policy)));
   }
 
   public void run(Consumer<Store.Tx> work) {
-    store.inTransaction(
+    get(
         tx -> {
           work.accept(tx);
           return true;
@@ -92,11 +113,12 @@ public record TestStore(
   }
 
   public <T> T get(Store.Work<T> work) {
+    caches.clear();
     return store.inTransaction(work);
   }
 
   public boolean asked(Store.Work<Boolean> work) {
-    return store.inTransaction(work);
+    return get(work);
   }
 
   /** Returns an id in the product's format: 26 characters that sort by time. */
@@ -182,6 +204,7 @@ public record TestStore(
 
   /** Sets when agency-wide access to the partnership's cases ended, as a migration does. */
   public void endAgencyWideAccess(Instant end) {
+    caches.clear();
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
           .update(
@@ -236,6 +259,7 @@ public record TestStore(
 
   /** Runs SQL directly, in a transaction of its own. */
   public <T> T withSql(Function<Sql, T> work) {
-    return store().withSql(work);
+    caches.clear();
+    return store.withSql(work);
   }
 }

@@ -52,7 +52,7 @@ class CaseClosureTest {
   private static final Instant NOW = TestStore.NOW;
 
   private static Casework casework(TestStore db) {
-    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW);
+    return new Casework(db.store(), db.cache(), () -> NOW);
   }
 
   private static TenantUser holder(TestStore db, PersonId person) {

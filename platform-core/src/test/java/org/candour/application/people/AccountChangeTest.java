@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.InvitationCommand;
@@ -33,6 +34,7 @@ import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.people.Roster;
 import org.candour.persistence.OnDatabase;
@@ -56,7 +58,7 @@ class AccountChangeTest {
   private Casework casework;
 
   private static ReferenceDataCache newCache() {
-    return new ReferenceDataCache(new PeopleJournalTest.Texts());
+    return new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
   }
 
   /** Ann is the business unit, and Ben works for the council. */

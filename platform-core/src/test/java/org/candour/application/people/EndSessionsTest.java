@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -29,6 +30,7 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.NominatedGroupFixture;
 import org.candour.persistence.NestedTransactionStore;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -49,7 +51,8 @@ class EndSessionsTest {
   private final PersonId ann;
   private final PersonId ben;
   private final PersonId eve;
-  private final ReferenceDataCache cache = new ReferenceDataCache(new PeopleJournalTest.Texts());
+  private final ReferenceDataCache cache =
+      new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
   private Instant now = SIGNED_IN;
 
   /** Accounts span partnerships, so each test has its own. */
@@ -104,7 +107,9 @@ class EndSessionsTest {
 
   private SignInCutoffs otherNode() {
     return new SignInCutoffs(
-        db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> now);
+        db.store(),
+        new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK)),
+        () -> now);
   }
 
   @Test

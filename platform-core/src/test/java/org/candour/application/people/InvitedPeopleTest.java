@@ -25,7 +25,6 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
@@ -62,8 +61,7 @@ class InvitedPeopleTest {
 
   private record Fixture(TestStore db, Instant now) {
     Casework casework() {
-      return new Casework(
-          db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> now);
+      return new Casework(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
     }
 
     Fixture after(Duration time) {
@@ -88,8 +86,7 @@ class InvitedPeopleTest {
 
     List<RenderedMail> mails() {
       MailOutbox outbox =
-          new MailOutbox(
-              db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> now);
+          new MailOutbox(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
       List<RenderedMail> all = new ArrayList<>();
       for (Optional<RenderedMail> next = outbox.next(db.here());
           next.isPresent();
@@ -153,8 +150,7 @@ class InvitedPeopleTest {
     AppointmentCommand.Appoint runs =
         new AppointmentCommand.Appoint(
             ANN, "council", new HoldsPost("manager"), TODAY, Optional.empty(), Map.of());
-    new InitialAppointmentService(
-            db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> NOW)
+    new InitialAppointmentService(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> NOW)
         .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", runs)));
     return new Fixture(db, NOW);
   }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeopleCommand;
@@ -16,6 +17,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.NominatedGroupFixture;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
@@ -27,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class PeopleChangeStatementsTest {
   @Test
   void are_reviewed_for_a_new_email_address_but_not_for_a_telephone_number(TestStore db) {
-    ReferenceDataCache cache = new ReferenceDataCache(new PeopleJournalTest.Texts());
+    ReferenceDataCache cache =
+        new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
     AppointmentCommand.Appoint manager =
         new AppointmentCommand.Appoint(
             new PersonId("ann"),

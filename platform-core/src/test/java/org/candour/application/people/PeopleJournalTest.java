@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -34,31 +35,26 @@ import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.RefusalEntry;
-import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
-import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.persistence.sql.Sql;
-import org.candour.proof.ByteString;
 import org.candour.proof.IntegrityViolation;
 import org.candour.proof.TreeHeadDirectory;
 import org.junit.jupiter.api.DisplayName;
@@ -73,25 +69,8 @@ class PeopleJournalTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 1, 14);
   private static final HoldsPost MANAGER = new HoldsPost("manager");
 
-  static final class Texts implements PolicyTextService {
-    @Override
-    public Map<String, ByteString> bundled() {
-      return Map.of();
-    }
-
-    @Override
-    public Framework framework(ByteString text) {
-      return NominatedGroupFixture.FRAMEWORK;
-    }
-
-    @Override
-    public WorkingCalendar calendar(String region, StoredCalendar stored) {
-      return new WorkingCalendar(region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
-    }
-  }
-
   private static Casework casework(TestStore db, Instant now) {
-    return new Casework(db.store(), new ReferenceDataCache(new Texts()), () -> now);
+    return new Casework(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
   }
 
   private static Casework casework(TestStore db) {
@@ -100,7 +79,7 @@ class PeopleJournalTest {
 
   private static InitialAppointmentService first(TestStore db) {
     return new InitialAppointmentService(
-        db.store(), new ReferenceDataCache(new Texts()), () -> TestStore.NOW);
+        db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> TestStore.NOW);
   }
 
   private static AppointmentCommand.Appoint appointment(
@@ -266,7 +245,11 @@ class PeopleJournalTest {
     void and_names_change_only_with_an_entry_which_invalidates_cached_copies(TestStore db) {
       TenantUser ann = begun(db);
       TenantUser ben = new TenantUser(db.here(), BEN);
-      Casework before = casework(db);
+      Casework before =
+          new Casework(
+              db.store(),
+              new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK)),
+              () -> TestStore.NOW);
       List<Optional<String>> seen = new ArrayList<>();
       for (PeopleCommand command :
           List.of(

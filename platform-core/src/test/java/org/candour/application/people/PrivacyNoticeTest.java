@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.command.AppointmentCommand;
@@ -30,6 +31,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PrivacyDetail;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.NominatedGroupFixture;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.proof.ByteString;
@@ -43,7 +45,8 @@ class PrivacyNoticeTest {
   private final TestStore db;
   private final TenantUser manager;
   private final TenantUser member;
-  private final ReferenceDataCache cache = new ReferenceDataCache(new PeopleJournalTest.Texts());
+  private final ReferenceDataCache cache =
+      new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
   private final Casework casework;
   private final PrivacyNoticeService notices;
 

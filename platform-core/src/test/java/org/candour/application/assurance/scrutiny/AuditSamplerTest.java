@@ -27,10 +27,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.policytext.PolicyTextService;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.records.audittrail.PeopleHistory;
@@ -38,7 +35,6 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -47,13 +43,11 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -65,30 +59,13 @@ class AuditSamplerTest {
   private static final SamplingFrame YEAR =
       new SamplingFrame(TODAY.minusYears(1), TODAY.plusDays(30), Optional.empty());
 
-  private static final class Texts implements PolicyTextService {
-    @Override
-    public Map<String, ByteString> bundled() {
-      return Map.of();
-    }
-
-    @Override
-    public Framework framework(ByteString text) {
-      return NominatedGroupFixture.FRAMEWORK;
-    }
-
-    @Override
-    public WorkingCalendar calendar(String region, StoredCalendar stored) {
-      return new WorkingCalendar(region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
-    }
-  }
-
   /** A partnership with its people, at a fixed time. */
   private record Fixture(TestStore db, Instant now) {
     static Fixture staffed(TestStore db) {
       Fixture at = new Fixture(db, TestStore.NOW);
       InitialAppointmentService initialAppointments =
           new InitialAppointmentService(
-              db.store(), new ReferenceDataCache(new Texts()), () -> at.now);
+              db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> at.now);
       assertTrue(
           initialAppointments.appoint(
               db.here(),
@@ -133,7 +110,7 @@ class AuditSamplerTest {
     }
 
     Casework casework() {
-      return new Casework(db.store(), new ReferenceDataCache(new Texts()), () -> now);
+      return new Casework(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
     }
 
     TenantUser user(String person) {

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgencyCommand;
@@ -29,7 +28,6 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.CaseAccessProjection;
@@ -94,8 +92,7 @@ class CaseAccessEnforcementTest {
     }
 
     Casework casework() {
-      return new Casework(
-          db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now);
+      return new Casework(db.store(), db.cache(), () -> now);
     }
 
     TenantUser user(String person) {

@@ -28,12 +28,10 @@ import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.document.read.text.SampleFiles;
 import org.candour.document.worker.ReadAttempts;
@@ -70,11 +68,7 @@ class AttachedFilesTest {
     }
 
     AttachmentService files() {
-      return new AttachmentService(
-          panel.db().store(),
-          new ReferenceDataCache(new StubPolicyTextService()),
-          panel::now,
-          storage);
+      return new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, storage);
     }
 
     AttachmentTarget theCase() {
@@ -446,10 +440,7 @@ class AttachedFilesTest {
 
   private static Casework casework(Fixture ground) {
     return new Casework(
-        ground.panel().db().store(),
-        new ReferenceDataCache(new StubPolicyTextService()),
-        ground.panel()::now,
-        VAULT);
+        ground.panel().db().store(), ground.panel().db().cache(), ground.panel()::now, VAULT);
   }
 
   private static IncomingFile note() {

@@ -11,11 +11,9 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.ReportFixture;
 import org.candour.document.write.pdf.GeneratedPaper;
@@ -36,9 +34,8 @@ class LettersTest {
   private static Casework casework(PanelFixture at) {
     return new Casework(
         at.db().store(),
-        new ReferenceDataCache(
-            new StubPolicyTextService(
-                Northshire.notifying("notice", new Owner.Outside("The National Panel", true)))),
+        at.db()
+            .cache(Northshire.notifying("notice", new Owner.Outside("The National Panel", true))),
         at::now);
   }
 

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -22,7 +21,6 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
@@ -43,8 +41,7 @@ class NoteServiceTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
 
   private static Casework casework(TestStore db, Instant when) {
-    return new Casework(
-        db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> when);
+    return new Casework(db.store(), db.cache(), () -> when);
   }
 
   private static List<String> texts(RequestedReturnsFixture at, String person) {
@@ -157,10 +154,7 @@ class NoteServiceTest {
   private static List<String> reminders(TestStore db, Instant when) {
     casework(db, when).reminders().enqueue(db.here());
     MailOutbox outbox =
-        new MailOutbox(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService()),
-            () -> when.plus(Duration.ofMinutes(15)));
+        new MailOutbox(db.store(), db.cache(), () -> when.plus(Duration.ofMinutes(15)));
     Optional<RenderedMail> mail = outbox.next(db.here());
     mail.ifPresent(outbox::markSent);
     assertFalse(mail.toString().contains("school"));

@@ -24,7 +24,7 @@ class CaseOverviewServiceTest {
   void reads_the_journal_once_whether_or_not_the_node_has_seen_the_case(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     String reference = DecidedCase.referred(at);
-    Casework node = at.casework();
+    Casework node = at.newNode();
     node.partnerships().caller(at.user("manager")); // loads the reference data
 
     for (String visit : List.of("first", "second")) {
@@ -39,7 +39,7 @@ class CaseOverviewServiceTest {
   void reports_an_altered_entry_whether_or_not_the_node_has_seen_the_case(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     String reference = DecidedCase.referred(at);
-    Casework node = at.casework();
+    Casework node = at.newNode();
     assertThat(isIntact(node, at, reference)).isTrue();
     String id = db.get(tx -> tx.cases().byReference(db.here(), reference)).orElseThrow().id();
 
@@ -50,6 +50,6 @@ class CaseOverviewServiceTest {
             + " and subject = '%s'".formatted(id));
 
     assertThat(isIntact(node, at, reference)).isFalse();
-    assertThat(isIntact(at.casework(), at, reference)).isFalse();
+    assertThat(isIntact(at.newNode(), at, reference)).isFalse();
   }
 }

@@ -20,7 +20,6 @@ import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.FileView;
@@ -98,7 +97,7 @@ class ReturnUploadTest {
     }
 
     ReferenceDataCache cache() {
-      return new ReferenceDataCache(new StubPolicyTextService(framework));
+      return panel.db().cache(framework);
     }
 
     Casework casework() {

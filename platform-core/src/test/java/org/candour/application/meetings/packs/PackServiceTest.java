@@ -26,7 +26,6 @@ import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.Siblings;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
@@ -46,7 +45,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
@@ -172,7 +170,7 @@ class PackServiceTest {
     PackService service() {
       return new PackService(
           panel.db().store(),
-          new ReferenceDataCache(new StubPolicyTextService(framework)),
+          panel.db().cache(framework),
           panel::now,
           VAULT,
           new PackWorkTrigger());
@@ -181,11 +179,7 @@ class PackServiceTest {
     void runBackgroundWork() {
       PackWorkTrigger trigger = new PackWorkTrigger();
       new PackPdfGenerator(
-              panel.db().store(),
-              new ReferenceDataCache(new StubPolicyTextService(framework)),
-              panel::now,
-              VAULT,
-              trigger)
+              panel.db().store(), panel.db().cache(framework), panel::now, VAULT, trigger)
           .run("node", true);
     }
 
@@ -260,11 +254,7 @@ class PackServiceTest {
         pdf.save(out);
       }
       done(
-          new AttachmentService(
-                  panel.db().store(),
-                  new ReferenceDataCache(new StubPolicyTextService()),
-                  panel::now,
-                  VAULT)
+          new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, VAULT)
               .attach(
                   panel.user("manager"),
                   new AttachmentTarget.InCase(reference),
@@ -408,11 +398,7 @@ class PackServiceTest {
   void has_a_restricted_file_only_for_those_who_decide(TestStore db) throws IOException {
     Fixture ground = Fixture.withCouncilsReturn(db);
     AttachmentService attachments =
-        new AttachmentService(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(ground.framework())),
-            ground.panel()::now,
-            VAULT);
+        new AttachmentService(db.store(), db.cache(ground.framework()), ground.panel()::now, VAULT);
     ground
         .council()
         .attach(attachments, "Letter.txt", "Dear panel.".getBytes(StandardCharsets.UTF_8));
@@ -657,7 +643,7 @@ class PackServiceTest {
 
     new PackPdfGenerator(
             db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
+            db.cache(RESTRICTED),
             ground.panel()::now,
             FileStorageConfig.of(new FileKeys(ByteString.of(otherKey))),
             new PackWorkTrigger())
@@ -673,7 +659,7 @@ class PackServiceTest {
   @Test
   void a_partnership_gets_one_worker_and_does_not_hold_up_the_others(TestStore db) {
     Fixture busy = Fixture.on(db);
-    Fixture other = Fixture.on(new TestStore(db.server(), db.store(), db.there(), db.here()));
+    Fixture other = Fixture.on(db.swapped());
     done(busy.service().make(busy.panel().user("manager"), busy.of()));
     String lease = "packs " + busy.panel().user("manager").partnership().value();
     db.store()

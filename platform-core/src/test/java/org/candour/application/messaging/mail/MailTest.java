@@ -90,13 +90,11 @@ class MailTest {
   }
 
   private static Casework casework(PanelFixture at, Instant when) {
-    return new Casework(
-        at.db().store(), new ReferenceDataCache(new StubPolicyTextService()), () -> when);
+    return new Casework(at.db().store(), at.db().cache(), () -> when);
   }
 
   private static MailOutbox outgoing(PanelFixture at, Instant when) {
-    return new MailOutbox(
-        at.db().store(), new ReferenceDataCache(new StubPolicyTextService()), () -> when);
+    return new MailOutbox(at.db().store(), at.db().cache(), () -> when);
   }
 
   /** Returns all emails sent at this time. */

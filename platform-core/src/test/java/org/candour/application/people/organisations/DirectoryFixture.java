@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
@@ -63,7 +62,7 @@ record DirectoryFixture(TestStore db, Instant now, Framework framework) {
   }
 
   private ReferenceDataCache cache() {
-    return new ReferenceDataCache(new StubPolicyTextService(framework));
+    return db.cache(framework);
   }
 
   Casework casework() {

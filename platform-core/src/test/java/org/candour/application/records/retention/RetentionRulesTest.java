@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
@@ -111,7 +110,7 @@ class RetentionRulesTest {
     }
 
     ReferenceDataCache policies() {
-      return new ReferenceDataCache(new StubPolicyTextService(Northshire.retaining(policy)));
+      return db.cache(Northshire.retaining(policy));
     }
 
     Casework casework() {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
@@ -15,7 +14,6 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
@@ -101,9 +99,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
 
   public Casework casework() {
     return new Casework(
-        decided.at().db().store(),
-        new ReferenceDataCache(new StubPolicyTextService(framework)),
-        decided.at()::now);
+        decided.at().db().store(), decided.at().db().cache(framework), decided.at()::now);
   }
 
   public TenantUser user(String person) {
@@ -167,10 +163,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   List<RenderedMail> sendEmails() {
     TestStore db = decided.at().db();
     MailOutbox outbox =
-        new MailOutbox(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(framework)),
-            () -> decided.at().now().plusSeconds(600));
+        new MailOutbox(db.store(), db.cache(framework), () -> decided.at().now().plusSeconds(600));
     List<RenderedMail> sent = new ArrayList<>();
     for (Optional<RenderedMail> next = outbox.next(db.here());
         next.isPresent();
