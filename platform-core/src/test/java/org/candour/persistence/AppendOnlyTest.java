@@ -99,6 +99,13 @@ class AppendOnlyTest {
   }
 
   @Test
+  void nor_can_the_runtime_user_drop_a_trigger(TestStore db) throws SQLException {
+    try (Connection runtime = db.server().asRuntimeUser()) {
+      refused(runtime, NO_RIGHT_TO_TABLE, "drop trigger journal_entry_no_update");
+    }
+  }
+
+  @Test
   void even_by_a_replace_which_deletes_before_it_inserts(TestStore db) throws SQLException {
     String replace = "replace into journal_entry select * from journal_entry limit 1";
     try (Connection owner = db.server().asOwner();
@@ -123,7 +130,9 @@ class AppendOnlyTest {
         assertEquals(STOPPED_BY_TRIGGER, e.getSQLState(), statement + ": " + e.getMessage());
       }
       refused(runtime, NO_RIGHT_TO_COLUMN, "update personal_value set place = 2");
+      refused(runtime, NO_RIGHT_TO_COLUMN, "update personal_value set id = 'other'");
       refused(runtime, NO_RIGHT_TO_TABLE, "delete from personal_value");
+      refused(runtime, NO_RIGHT_TO_TABLE, "truncate table personal_value");
     }
   }
 }

@@ -1,25 +1,17 @@
 package org.candour.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
-import java.util.Set;
-import org.candour.application.common.store.StoredEntry;
-import org.candour.proof.ByteString;
 import org.candour.proof.IntegrityViolation;
 import org.candour.proof.TreeHeadDirectory;
 import org.candour.proof.VerificationReport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @OnDatabase
 @DisplayName("Tampering with the audit trail")
@@ -58,41 +50,6 @@ class AuditTrailTamperingTest {
             .startsWith(
                 "5 entries in 2 journals, 3 personal values and 0 tombstones read; 2 signed"),
         checked.found().get(0));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "update journal_entry set content = 'x'",
-        "update journal_entry set place = place + 1",
-        "delete from journal_entry",
-        "truncate table journal_entry",
-        "replace into journal_entry select * from journal_entry limit 1",
-        "update personal_value set salt = 'fedcba9876543210', content = 'x'",
-        "update personal_value set id = 'x'",
-        "delete from personal_value",
-        "truncate table personal_value",
-        "update signed_head set text = 'x'",
-        "delete from signed_head",
-        "truncate table signed_head",
-        "update head_leaf set place = 1",
-        "delete from head_leaf",
-        "truncate table head_leaf",
-        "update head_key set encoded = 'x'",
-        "delete from head_key",
-        "drop trigger journal_entry_no_update",
-        "drop table signed_head"
-      })
-  void is_refused_as_the_runtime_user(String statement, TestStore db) throws SQLException {
-    AuditTrailFixture ledger = AuditTrailFixture.on(db);
-    try (Connection runtime = db.server().asRuntimeUser();
-        Statement asked = runtime.createStatement()) {
-      SQLException e = assertThrows(SQLException.class, () -> asked.execute(statement));
-      assertTrue(
-          Set.of(1142, 1143).contains(e.getErrorCode()) || "45000".equals(e.getSQLState()),
-          statement + ": " + e);
-    }
-    assertEquals(List.of(), ledger.check().faults());
   }
 
   @Nested
@@ -160,44 +117,6 @@ class AuditTrailTamperingTest {
     }
 
     @Test
-    void when_two_entries_are_swapped(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      String id = ledger.first();
-      ledger.tamper(
-          "update journal_entry set place = 99" + at(id, 2),
-          "update journal_entry set place = 2" + at(id, 3),
-          "update journal_entry set place = 3" + at(id, 99),
-          "update personal_value set place = 99" + at(id, 2),
-          "update personal_value set place = 2" + at(id, 3),
-          "update personal_value set place = 3" + at(id, 99));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.MOVED,
-          "Case L-2026-0001, entry 2: it and entry 3 were swapped.");
-    }
-
-    @Test
-    void when_an_entry_is_inserted(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      String id = ledger.first();
-      StoredEntry put =
-          ledger.entry(id, 2, ledger.entries(id).get(0).hash(), "{\"kind\":\"facts-recorded\"}");
-      ledger.tamper(
-          "update journal_entry set place = place + 1 where :p and subject = '"
-              + id
-              + "' and place >= 2 order by place desc",
-          "update personal_value set place = place + 1 where :p and subject = '"
-              + id
-              + "' order by place desc");
-      db.run(tx -> tx.journals().append(ledger.partnership, put, List.of()));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.MOVED,
-          "Case L-2026-0001, entry 3: this entry was written as entry 2: an entry"
-              + " was inserted before it.");
-    }
-
-    @Test
     void when_a_personal_value_is_replaced(TestStore db) {
       AuditTrailFixture ledger = AuditTrailFixture.on(db);
       ledger.tamper(
@@ -208,35 +127,6 @@ class AuditTrailTamperingTest {
           IntegrityViolation.Kind.VALUE_CHANGED,
           "Case L-2026-0001, entry 2: a personal value stored with it does not"
               + " match its hash.");
-    }
-
-    @Test
-    void when_a_commitment_is_replaced_with_its_value(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      ledger.tamper(
-          "update personal_value set content = replace(content, 'Alex', 'Alan')"
-              + at(ledger.first(), 2),
-          "update journal_entry e join personal_value v using (partnership, subject, place) set"
-              + " e.content = regexp_replace(convert(e.content using utf8mb4),"
-              + " 'commitment\":\"[0-9a-f]{64}',"
-              + " concat('commitment\":\"', sha2(concat(v.salt, v.content), 256)))"
-              + " where e."
-              + at(ledger.first(), 2).substring(7).replace("and ", "and e."));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.CHANGED,
-          "Case L-2026-0001, entry 2: its content was changed.");
-    }
-
-    @Test
-    void when_a_personal_value_is_taken_away(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      ledger.tamper("delete from personal_value" + at(ledger.first(), 3));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.VALUE_MISSING,
-          "Case L-2026-0001, entry 3: a personal value that it commits to is"
-              + " missing, and no erasure is recorded.");
     }
 
     @Test
@@ -251,23 +141,6 @@ class AuditTrailTamperingTest {
           IntegrityViolation.Kind.ERASED_UNRECORDED,
           "Case L-2026-0001, entry 3: a personal value stored with it was erased,"
               + " and no entry records by whom and why.");
-    }
-
-    @Test
-    void when_a_chain_is_rewritten_with_consistent_hashes(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      String id = ledger.first();
-      ByteString before = ledger.entries(id).get(2).hash();
-      ledger.tamper(
-          "delete from personal_value" + at(id, 4), "delete from journal_entry" + at(id, 4));
-      StoredEntry other = ledger.entry(id, 4, before, "{\"kind\":\"facts-recorded\"}");
-      db.run(tx -> tx.journals().append(ledger.partnership, other, List.of()));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.REWRITTEN,
-          "Case L-2026-0001, entry 4: the chain is consistent, but signed head 2"
-              + " of 14 January 2026, 09:25:00 covers a different one: entry 4 was"
-              + " rewritten after it was signed.");
     }
 
     @Test

@@ -130,6 +130,7 @@ class HoursDaysWeeksMonthsTest {
     @Test
     void half_a_month_is_15_days() {
       assertEquals(day("Mon 16 Mar 2026"), count(monthsAndAHalf(0), on("Sun 1 Mar 2026")).day());
+      assertEquals(day("Mon 15 Feb 2027"), count(monthsAndAHalf(5), on("Mon 31 Aug 2026")).day());
       assertEquals("half a month", monthsAndAHalf(0).displayText());
     }
 

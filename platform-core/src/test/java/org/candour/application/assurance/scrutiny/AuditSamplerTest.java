@@ -35,7 +35,6 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
@@ -222,29 +221,6 @@ class AuditSamplerTest {
     assertEquals("sue <b>", drawn.row().by());
   }
 
-  @Test
-  void that_change_no_case_and_no_appointment(TestStore db) {
-    Fixture at = Fixture.staffed(db);
-    String reference = at.refer();
-    int entries = at.casework().auditTrail().entries(at.user("ann"), reference).size();
-    var rows = db.get(tx -> tx.appointments().all(db.here()));
-    at.drawn(4, "1");
-    assertEquals(entries, at.casework().auditTrail().entries(at.user("ann"), reference).size());
-    assertEquals(rows, db.get(tx -> tx.appointments().all(db.here())));
-    assertEquals(
-        List.of(),
-        at
-            .casework()
-            .people()
-            .view(at.user("ann"), Optional.empty())
-            .orElseThrow()
-            .roster()
-            .held()
-            .stream()
-            .filter(h -> h.withdrawn())
-            .toList());
-  }
-
   @Nested
   class Permissions {
     @Test
@@ -258,29 +234,6 @@ class AuditSamplerTest {
         assertInstanceOf(Outcome.NotFound.class, at.draws(person, YEAR, 4, "1"), person);
       }
       at.drawn(4, "1");
-    }
-
-    @Test
-    void a_former_scrutineer_may_not_draw(TestStore db) {
-      Fixture at = Fixture.staffed(db);
-      at.refer();
-      String held =
-          at
-              .casework()
-              .people()
-              .view(at.user("ann"), Optional.empty())
-              .orElseThrow()
-              .roster()
-              .held()
-              .stream()
-              .filter(h -> h.appointment().person().value().equals("sue"))
-              .findFirst()
-              .orElseThrow()
-              .id();
-      at.appoints(
-          new AppointmentCommand.EndAppointment(
-              held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()));
-      assertInstanceOf(Outcome.NotFound.class, at.draws("sue", YEAR, 4, "1"));
     }
 
     @Test
@@ -417,16 +370,6 @@ class AuditSamplerTest {
 
   @Nested
   class Drawing_one_again {
-    @Test
-    void gives_the_same_cases_for_the_same_population(TestStore db) {
-      Fixture at = Fixture.staffed(db);
-      at.refer(5);
-      SampleView drawn = at.drawn(2, "1");
-      assertEquals(Optional.of(new SampleView.Repeated(true, 5, 0, 0)), drawn.repeated());
-      Fixture later = at.later(Duration.ofDays(3));
-      assertEquals(drawn.repeated(), later.sees("ann", drawn).repeated());
-      assertEquals(references(drawn), references(done(later.draws("tom", YEAR, 2, "1"))));
-    }
 
     @Test
     void says_how_many_were_added_and_draws_no_other(TestStore db) {

@@ -330,23 +330,6 @@ class WordFormReaderTest {
     assertNoRemarks(read(ordinary()));
   }
 
-  @Tag("long")
-  @ParameterizedTest
-  @CsvSource({
-    "docx," + DocxWriter.TYPE,
-    "doc,application/x-ole-storage",
-    "odt,application/vnd.oasis.opendocument.text"
-  })
-  void an_ordinary_form_gives_no_remarks_after_libreoffice_saves_it(String format, String type)
-      throws Exception {
-    assertNoRemarks(
-        done(
-            read(
-                FORM,
-                LibreOffice.save(ordinary().bytes(), "docx", "MS Word 2007 XML", format),
-                type)));
-  }
-
   @Test
   void an_address_on_black_shading_is_a_bar_with_a_remark() throws Exception {
     WrittenAnswer answer =

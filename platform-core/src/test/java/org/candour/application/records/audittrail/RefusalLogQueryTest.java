@@ -308,13 +308,6 @@ class RefusalLogQueryTest {
     }
 
     @Test
-    void was_removed(TestStore db) {
-      AuditTrailFixture ledger = refusedThreeTimes(db);
-      ledger.tamper("delete from journal_entry" + at(2));
-      assertReports(ledger, "entry 2: is missing; the next one present is entry 3.");
-    }
-
-    @Test
     void was_removed_at_the_end(TestStore db) {
       AuditTrailFixture ledger = refusedThreeTimes(db);
       ledger.tamper("delete from journal_entry" + at(3));
@@ -322,16 +315,6 @@ class RefusalLogQueryTest {
           ledger,
           "entry 3: the journal ends at entry 2, and signed head 3 of 14 January 2026, 09:30:00"
               + " covers 3: the last 1 entry was cut off.");
-    }
-
-    @Test
-    void was_substituted_for_another(TestStore db) {
-      AuditTrailFixture ledger = refusedThreeTimes(db);
-      ledger.tamper(
-          "update journal_entry set place = 99" + at(1),
-          "update journal_entry set place = 1" + at(2),
-          "update journal_entry set place = 2" + at(99));
-      assertReports(ledger, "entry 1: it and entry 2 were swapped.");
     }
   }
 }

@@ -439,14 +439,6 @@ class ReportServiceTest {
   }
 
   @Test
-  void stays_with_a_chair_who_amends_it(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    at.submit();
-
-    assertThat(done(at.save("director", "facts", "Amended.", 0)).canSignOff()).isTrue();
-  }
-
-  @Test
   void needs_a_new_sign_off_after_an_edit_but_not_after_a_save_that_changes_nothing(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();

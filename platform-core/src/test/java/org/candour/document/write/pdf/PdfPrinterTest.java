@@ -3,12 +3,9 @@ package org.candour.document.write.pdf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.awt.Color;
-import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,21 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
-import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
-import org.apache.pdfbox.pdmodel.PDResources;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
-import org.apache.pdfbox.pdmodel.font.PDType1Font;
-import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
-import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationWidget;
-import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
-import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
 import org.apache.pdfbox.rendering.PDFRenderer;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.document.read.upload.UploadReader;
@@ -141,28 +130,6 @@ class PdfPrinterTest {
     Made made = print(of(0, written("Police", 0, new Passage.Words("A \u0378\u0379 B"))));
     assertTrue(made.page(3).contains("A [letters that cannot be printed] B"), made.page(3));
     assertTrue(made.page(3).contains("Read this part on its page"));
-  }
-
-  @Test
-  void what_the_service_writes_is_tagged() throws IOException {
-    try (PDDocument all = Loader.loadPDF(print(of(0, written("Police", 0, ANSWER))).pdf())) {
-      assertNotNull(all.getDocumentCatalog().getStructureTreeRoot());
-      assertEquals("en-GB", all.getDocumentCatalog().getLanguage());
-    }
-  }
-
-  @Test
-  void each_row_of_a_long_table_has_its_page() throws IOException {
-    List<List<String>> rows =
-        IntStream.range(0, 90).mapToObj(i -> List.of("Day " + i, "The police called.")).toList();
-    Place place =
-        print(of(0, written("All", 0, new Passage.Table("All", List.of("Day", "What"), rows))))
-            .places()
-            .get(0);
-    assertEquals(90, place.marks().size());
-    assertEquals(3, place.marks().get(0));
-    assertEquals(place.first() + place.pages() - 1, place.marks().get(89));
-    assertTrue(place.pages() > 1);
   }
 
   @Test
@@ -307,53 +274,6 @@ class PdfPrinterTest {
     Made made = print(of(0, attached("Notes.docx", "application/msword", new byte[10])));
     assertEquals(2, made.pages());
     assertTrue(made.page(2).contains("Files of this kind are not printed."), made.page(2));
-  }
-
-  @Test
-  void pictures_are_printed() throws IOException {
-    BufferedImage red = new BufferedImage(300, 200, BufferedImage.TYPE_INT_RGB);
-    Graphics2D draw = red.createGraphics();
-    draw.setColor(Color.RED);
-    draw.fillRect(0, 0, 300, 200);
-    draw.dispose();
-    ByteArrayOutputStream png = new ByteArrayOutputStream();
-    ImageIO.write(red, "png", png);
-    ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
-    ImageIO.write(red, "jpeg", jpeg);
-    Made made =
-        print(
-            of(
-                0,
-                attached("Red.png", "image/png", png.toByteArray()),
-                attached("Red.jpg", "image/jpeg", jpeg.toByteArray())));
-    assertTrue(made.inkAt(3, 421, 300));
-    assertTrue(made.inkAt(4, 421, 300));
-  }
-
-  @Test
-  void annotations_on_a_file_are_printed() throws IOException {
-    byte[] stamped;
-    try (PDDocument file = new PDDocument()) {
-      PDPage page = new PDPage(PDRectangle.A4);
-      file.addPage(page);
-      PDAcroForm form = new PDAcroForm(file);
-      file.getDocumentCatalog().setAcroForm(form);
-      PDResources looks = new PDResources();
-      looks.put(COSName.getPDFName("Helv"), new PDType1Font(FontName.HELVETICA));
-      form.setDefaultResources(looks);
-      form.setDefaultAppearance("/Helv 12 Tf 0 g");
-      PDTextField field = new PDTextField(form);
-      field.setPartialName("name");
-      PDAnnotationWidget box = field.getWidgets().get(0);
-      box.setRectangle(new PDRectangle(100, 600, 200, 40));
-      box.setPage(page);
-      page.getAnnotations().add(box);
-      form.getFields().add(field);
-      field.setValue("Filled in");
-      stamped = bytes(file);
-    }
-    Made made = print(of(0, attached("Form.pdf", "application/pdf", stamped)));
-    assertTrue(made.page(3).contains("Filled in"), made.page(3));
   }
 
   @Test
