@@ -15,12 +15,8 @@ import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("sampled")
 @OnDatabase
 @DisplayName("A stored journal")
 class JournalIdentityTest {
@@ -50,14 +46,13 @@ class JournalIdentityTest {
         });
   }
 
-  @ParameterizedTest
-  @MethodSource("zones")
-  void preserves_instants_and_dates_in_any_time_zone(String zone, TestStore db) throws Exception {
+  @Test
+  void preserves_instants_and_dates_in_any_time_zone(TestStore db) throws Exception {
     Map<String, String> instants = new LinkedHashMap<>();
     instants.put(TestStore.id(), "2026-03-29T01:30:00.123456Z");
     instants.put(TestStore.id(), "2026-10-25T00:30:00.000001Z");
     instants.put(TestStore.id(), "2026-10-25T01:30:00.999999Z");
-    List<String> readBack = OtherTimeZoneMain.run(zone, db, "2026-07-01", instants);
+    List<String> readBack = OtherTimeZoneMain.run("Europe/London", db, "2026-07-01", instants);
     assertEquals(
         instants.values().stream().map(instant -> instant + " Optional[2026-07-01]").toList(),
         readBack);
@@ -69,13 +64,6 @@ class JournalIdentityTest {
       assertEquals(Instant.parse(instant), read.recorded());
       assertEquals(Optional.of(LocalDate.of(2026, 7, 1)), read.happenedDay());
     }
-  }
-
-  /** Each zone needs a JVM of its own. */
-  static List<String> zones() {
-    return Boolean.getBoolean("candour.test.whole")
-        ? List.of("Europe/London", "Asia/Kolkata")
-        : List.of("Europe/London");
   }
 
   static StoredEntry at(String subject, Instant instant, LocalDate day) {

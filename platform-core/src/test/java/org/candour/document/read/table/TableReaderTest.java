@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.candour.document.read.table.TableSamples.addRow;
 
 import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.ss.usermodel.FillPatternType;
 import org.apache.poi.ss.usermodel.IndexedColors;
@@ -19,10 +16,10 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.candour.document.read.text.FileTables;
 import org.candour.document.read.visible.VisibleText;
+import org.candour.document.write.convert.LibreOffice;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,37 +183,18 @@ class TableReaderTest {
 
   @Test
   @Tag("long")
-  void reads_the_same_tables_from_files_saved_by_libreoffice(@TempDir Path folder)
-      throws Exception {
-    Files.write(
-        folder.resolve("a.xlsx"), TableSamples.workbook(new XSSFWorkbook(), TableReaderTest::fill));
-    Files.write(
-        folder.resolve("a.docx"), TableSamples.docx(TableSamples.WORD, WORD_TABLES.formatted("")));
+  void reads_the_same_tables_from_files_saved_by_libreoffice() throws Exception {
+    byte[] word = TableSamples.docx(TableSamples.WORD, WORD_TABLES.formatted(""));
 
-    assertWorkbook(convert(folder, "a.xlsx", "ods"));
-    assertWordTables(convert(folder, "a.docx", "doc"));
-    assertWordTables(convert(folder, "a.docx", "odt"));
+    assertWorkbook(
+        savedAs("ods", TableSamples.workbook(new XSSFWorkbook(), TableReaderTest::fill)));
+    for (String format : List.of("doc", "odt")) {
+      assertWordTables(FileTables.read(LibreOffice.save(word, "docx", "MS Word 2007 XML", format)));
+    }
   }
 
-  static TableFile convert(Path folder, String file, String format) throws Exception {
-    Process office =
-        new ProcessBuilder(
-                "/usr/bin/soffice",
-                "-env:UserInstallation=" + folder.resolve("profile").toUri(),
-                "--headless",
-                "--convert-to",
-                format,
-                file)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    try {
-      assertThat(office.waitFor(2, TimeUnit.MINUTES)).isTrue();
-    } finally {
-      office.destroyForcibly();
-    }
-    return FileTables.read(Files.readAllBytes(folder.resolve("a." + format)));
+  static TableFile savedAs(String format, byte[] workbook) throws Exception {
+    return FileTables.read(LibreOffice.save(workbook, "xlsx", "Calc MS Excel 2007 XML", format));
   }
 
   @ParameterizedTest

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,7 +32,6 @@ import org.candour.document.read.visible.VisibleText;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -200,12 +197,10 @@ class VisibleCellsTest {
   @ParameterizedTest
   @Tag("long")
   @ValueSource(booleans = {true, false})
-  void reads_the_same_once_libreoffice_has_saved_it(boolean remarked, @TempDir Path folder)
-      throws Exception {
-    Files.write(folder.resolve("a.xlsx"), workbook(false, remarked));
+  void reads_the_same_once_libreoffice_has_saved_it(boolean remarked) throws Exception {
+    byte[] workbook = workbook(false, remarked);
     assertThat(List.of("ods", "xls"))
-        .allSatisfy(
-            format -> assertSeen(TableReaderTest.convert(folder, "a.xlsx", format), remarked));
+        .allSatisfy(format -> assertSeen(TableReaderTest.savedAs(format, workbook), remarked));
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.candour.document.write.convert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.apache.commons.io.FilenameUtils;
+import org.apache.commons.io.IOUtils;
 
 /** The installed LibreOffice, without which the tests that use it fail. */
 public final class LibreOffice {
@@ -24,10 +26,25 @@ public final class LibreOffice {
   }
 
   /** Saves a file in a format that no library here writes. */
-  public static byte[] save(byte[] file, String extension, String filter, String target)
+  public static synchronized byte[] save(
+      byte[] file, String extension, String filter, String target)
       throws IOException, TimeoutException {
-    try (Workspace workspace = Workspace.create(program())) {
-      return workspace.convert(file, extension, filter, target, TIME_LIMIT);
+    return Shared.WORKSPACE.convert(file, extension, filter, target, TIME_LIMIT);
+  }
+
+  /** LibreOffice starts twice to set up a new profile, so all tests use one. */
+  private static final class Shared {
+    static final Workspace WORKSPACE = create();
+
+    private static Workspace create() {
+      try {
+        Workspace workspace = Workspace.create(program());
+        Runtime.getRuntime()
+            .addShutdownHook(new Thread(() -> IOUtils.closeQuietly(workspace::close)));
+        return workspace;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 

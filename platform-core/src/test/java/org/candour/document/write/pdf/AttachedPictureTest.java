@@ -117,6 +117,6 @@ class AttachedPictureTest {
     PrintedFile pack = PrintedFile.of(attached(file.toByteArray()));
 
     assertThat(pack.place().pages()).isEqualTo(2);
-    assertShows(pack, 4, second);
+    assertShows(pack, 4, quarter(120, 240, 1, 1, BufferedImage.TYPE_INT_RGB));
   }
 }

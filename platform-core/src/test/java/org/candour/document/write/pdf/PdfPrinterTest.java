@@ -278,11 +278,18 @@ class PdfPrinterTest {
 
   @Test
   void no_control_character_joins_words() throws IOException {
-    for (char control : "\0\1\7\b\t\16\33\37\177\u0085\u009f\u2028".toCharArray()) {
-      Made made = print(of(0, written("Police", 0, new Passage.Words("room 1" + control + "5"))));
+    String controls = "\0\1\7\b\t\16\33\37\177\u0085\u009f\u2028";
+    Passage[] lines =
+        controls
+            .chars()
+            .mapToObj(control -> new Passage.Words("room " + control + (char) control + "5"))
+            .toArray(Passage[]::new);
 
-      assertThat(made.page(3)).as("U+%04X", (int) control).containsPattern("room 1\\s+5");
-    }
+    String page = print(of(0, written("Police", 0, lines))).page(3);
+
+    controls
+        .chars()
+        .forEach(control -> assertThat(page).containsPattern("room " + control + "\\s+5"));
   }
 
   @Test

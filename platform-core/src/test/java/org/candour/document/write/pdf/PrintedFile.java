@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pdfbox.Loader;
@@ -103,40 +104,40 @@ final class PrintedFile {
 
   static BufferedImage render(byte[] pdf, int page, float scale) throws IOException {
     try (PDDocument document = Loader.loadPDF(pdf)) {
-      return new PDFRenderer(document).renderImage(page - 1, scale);
+      PDFRenderer renderer = new PDFRenderer(document);
+      // Smooth scaling is slow, and the comparison takes means anyway.
+      renderer.setImageDownscalingOptimizationThreshold(0);
+      return renderer.renderImage(page - 1, scale);
     }
   }
 
-  /** Returns the largest difference, from 0 to 255, between the mean colours of a grid's cells. */
+  /**
+   * Returns the largest difference, from 0 to 255, between the mean colours of a grid's cells in
+   * two RGB images.
+   */
   static double difference(BufferedImage first, BufferedImage second) {
     int cells = 12;
     double largest = 0;
     for (int cell = 0; cell < cells * cells; cell++) {
-      for (int shift = 0; shift < 24; shift += 8) {
+      for (int band = 0; band < 3; band++) {
         largest =
             Math.max(
                 largest,
-                Math.abs(mean(first, cell, cells, shift) - mean(second, cell, cells, shift)));
+                Math.abs(mean(first, cell, cells, band) - mean(second, cell, cells, band)));
       }
     }
     return largest;
   }
 
-  private static double mean(BufferedImage image, int cell, int cells, int shift) {
+  private static double mean(BufferedImage image, int cell, int cells, int band) {
     int column = cell % cells;
     int row = cell / cells;
-    double sum = 0;
-    int count = 0;
-    for (int x = image.getWidth() * column / cells;
-        x < image.getWidth() * (column + 1) / cells;
-        x++) {
-      for (int y = image.getHeight() * row / cells;
-          y < image.getHeight() * (row + 1) / cells;
-          y++) {
-        sum += (image.getRGB(x, y) >> shift) & 0xff;
-        count++;
-      }
-    }
-    return sum / count;
+    int left = image.getWidth() * column / cells;
+    int top = image.getHeight() * row / cells;
+    int width = image.getWidth() * (column + 1) / cells - left;
+    int height = image.getHeight() * (row + 1) / cells - top;
+    int[] samples = new int[width * height];
+    image.getRaster().getSamples(left, top, width, height, band, samples);
+    return Arrays.stream(samples).average().orElseThrow();
   }
 }

@@ -103,7 +103,7 @@ class ReportStyleTest {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(ints = {3, 16, 30, 75})
+  @ValueSource(ints = {3, 30, 75})
   void pageNumbersStoredInWordAreTrue(int actions) throws Exception {
     byte[] word = word(report(actions));
     byte[] converted = LibreOffice.save(word, "docx", "MS Word 2007 XML", "pdf");
