@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
@@ -234,14 +236,34 @@ public final class CasePageFixture {
             .toList();
   }
 
+  /** Returns {@link #all} after {@link #advance}. */
+  public static Stream<CasePageFixture> allAdvanced() {
+    return Advanced.ALL.stream().map(CasePageFixture::new);
+  }
+
+  private static final class Advanced {
+    static final List<CasePageFixture> ALL = all().map(CasePageFixture::advance).toList();
+  }
+
   /** Returns a sample of {@link #all}, for a test that holds for every review type. */
   public static Stream<CasePageFixture> sample() {
     return Sample.ends(all());
   }
 
-  /** Like {@link #sample}, without the types that end as soon as they are referred. */
-  public static Stream<CasePageFixture> unfinished() {
-    return sample().filter(fixture -> !fixture.type.steps().isEmpty());
+  /** Returns one case of each bundled framework. */
+  public static Stream<CasePageFixture> partnerships() {
+    Set<PartnershipId> seen = new HashSet<>();
+    return all().filter(fixture -> seen.add(fixture.framework.partnership()));
+  }
+
+  /** Returns a sample of {@link #partnerships}, for a test that holds for every framework. */
+  public static Stream<CasePageFixture> sampleOfPartnerships() {
+    return Sample.ends(partnerships());
+  }
+
+  /** Returns a child's rapid review, for a test in which the type of review plays no part. */
+  public static CasePageFixture rapidReview() {
+    return withStep("kent", "agency-summaries");
   }
 
   /** Returns a newly opened matter of every type in the bundled frameworks. */

@@ -6,6 +6,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.command.Outcome;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.CsrfField;
@@ -51,6 +54,15 @@ public final class TestPageRenderer {
     return html(
         flow.submit(
             data, options -> new Outcome.Refused<>(List.of(reasons)), "/", FlashMessage.RECORDED));
+  }
+
+  /**
+   * Matches a page that has these parts in this order. AssertJ's {@code containsSubsequence} copies
+   * the rest of the page for each character, which takes seconds on a long one.
+   */
+  public static Pattern inOrder(String... parts) {
+    return Pattern.compile(
+        Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(".*?")), Pattern.DOTALL);
   }
 
   /** Returns a submission of these names and values. */

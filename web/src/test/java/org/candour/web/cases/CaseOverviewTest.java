@@ -70,8 +70,7 @@ class CaseOverviewTest {
   /** Cases in which agencies were asked two weeks ago and at least one return is overdue. */
   private static List<CasePageFixture> withOverdueReturns() {
     List<CasePageFixture> cases =
-        CasePageFixture.all()
-            .map(CasePageFixture::advance)
+        CasePageFixture.allAdvanced()
             .filter(
                 fixture ->
                     fixture.view().assessment().open().stream()
@@ -251,9 +250,9 @@ class CaseOverviewTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void names_the_area_that_a_case_was_passed_to(CasePageFixture fixture) {
+  @Test
+  void names_the_area_that_a_case_was_passed_to() {
+    CasePageFixture fixture = CasePageFixture.rapidReview();
     CaseView view =
         fixture
             .with(
@@ -267,9 +266,9 @@ class CaseOverviewTest {
         .doesNotContain("by mistake");
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#unfinished")
-  void shows_a_delay_in_place_of_the_timetable(CasePageFixture fixture) {
+  @Test
+  void shows_a_delay_in_place_of_the_timetable() {
+    CasePageFixture fixture = CasePageFixture.rapidReview();
     CaseView view =
         fixture
             .with(

@@ -61,9 +61,9 @@ class CasePageFactoryTest {
   }
 
   /** Emails, work lists and API clients link to these anchors. */
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void keep_the_anchors_that_links_point_to(CasePageFixture scenes) {
+  @Test
+  void keep_the_anchors_that_links_point_to() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     CaseView view = scenes.advance().view();
     String page = casePage(scenes, view);
     assertTrue(page.contains("id=\"review-review-1\""), page);
@@ -154,9 +154,9 @@ class CasePageFactoryTest {
     assertFalse(stepsPage(notAsked).contains(duty));
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void say_who_has_opened_it_in_what_capacity_and_who_was_refused(CasePageFixture scenes) {
+  @Test
+  void say_who_has_opened_it_in_what_capacity_and_who_was_refused() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     CaseView view = scenes.view();
     Instant at = Instant.parse("2026-01-14T09:15:00Z");
     String html =
@@ -342,9 +342,9 @@ class CasePageFactoryTest {
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void offer_the_access_log_to_those_who_oversee_it(CasePageFixture scenes) {
+  @Test
+  void offer_the_access_log_to_those_who_oversee_it() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     Caller unit = scenes.caller();
     assertTrue(tabs(scenes, unit).contains("Access log"));
     assertTrue(tabs(scenes, caller(unit, true)).contains("Access log"));

@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.inOrder;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -76,13 +77,14 @@ class LimitedCasePageTest {
     String html = render(fixture.advance().view(), "police");
 
     assertThat(html)
-        .containsSubsequence(
-            "The police",
-            "cd-due",
-            "Look at &lt;March&gt; first.",
-            "business unit",
-            "/return/police\"",
-            "tel:01632960118\"")
+        .containsPattern(
+            inOrder(
+                "The police",
+                "cd-due",
+                "Look at &lt;March&gt; first.",
+                "business unit",
+                "/return/police\"",
+                "tel:01632960118\""))
         .contains("Grace &lt;Field&gt;")
         .doesNotContain("aria-label=\"Menu\"", "/facts\"", "Assumed");
     assertThat(fixture.framework.rules().keySet()).noneMatch(html::contains);
@@ -93,8 +95,8 @@ class LimitedCasePageTest {
     String html = render(asking().findFirst().orElseThrow().advance().view(), "school", "surgery");
 
     assertThat(html)
-        .containsSubsequence(
-            "The school: ", "/return/school\"", "The surgery: ", "/return/surgery\"");
+        .containsPattern(
+            inOrder("The school: ", "/return/school\"", "The surgery: ", "/return/surgery\""));
   }
 
   @Test
@@ -115,7 +117,7 @@ class LimitedCasePageTest {
             LocalDate.of(2026, 3, 17),
             Map.of("promise", new Value.Text("Ring back."))));
     assertThat(render(fixture.seenBy(lead)))
-        .containsSubsequence("Your tasks", "/contacts\"", "Due tomorrow")
+        .containsPattern(inOrder("Your tasks", "/contacts\"", "Due tomorrow"))
         .doesNotContain("You do not need to do anything");
   }
 
@@ -127,7 +129,7 @@ class LimitedCasePageTest {
             .view();
 
     assertThat(render(view))
-        .containsSubsequence("Who this is about", ">Case details</h3>", "<dl")
+        .containsPattern(inOrder("Who this is about", ">Case details</h3>", "<dl"))
         .containsPattern(">The child died</dt><dd[^>]*>No</dd>");
   }
 

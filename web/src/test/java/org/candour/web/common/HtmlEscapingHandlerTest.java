@@ -20,14 +20,16 @@ class HtmlEscapingHandlerTest {
   private static final String NASTY = "<b>&'\"";
   private static final String ESCAPED = "&lt;b&gt;&amp;&#39;&quot;";
 
+  private static final VelocityEngine ENGINE = new VelocityEngine(TemplateRenderer.settings());
+
   /** A record for the test templates to read. */
   public record Named(String name, List<String> parts) {}
 
   private static String render(String template) {
-    VelocityEngine engine = new VelocityEngine(TemplateRenderer.settings());
+
     VelocityContext context = new VelocityContext(new HashMap<>(model()));
     StringWriter out = new StringWriter();
-    engine.evaluate(context, out, "test", template);
+    ENGINE.evaluate(context, out, "test", template);
     return out.toString().strip();
   }
 

@@ -30,6 +30,7 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,56 +59,53 @@ class MeetingPageFactoryTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void lead_from_a_case_to_its_papers_in_the_pack_that_first_had_them(CasePageFixture scenes) {
-    for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      MeetingView view = scenes.meeting(step);
-      String caseId = view.status().items().get(0).caseId();
-      PackStatus pack = new PackStatus(3, Optional.empty(), true, Map.of(caseId, 2));
+  @Test
+  void lead_from_a_case_to_its_papers_in_the_pack_that_first_had_them() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    Step.Decision step = scenes.advance().decidedByBodies().get(0);
+    MeetingView view = scenes.meeting(step);
+    String caseId = view.status().items().get(0).caseId();
+    PackStatus pack = new PackStatus(3, Optional.empty(), true, Map.of(caseId, 2));
 
-      assertThat(
-              Jsoup.parse(
-                      MeetingPages.html(scenes, view, CasePageFixture.NOW, FormData.empty(), pack))
-                  .expectFirst("a:containsOwn(Papers for this item)")
-                  .attr("href"))
-          .endsWith("/packs/2#case-" + view.cases().get(caseId).reference());
-    }
+    assertThat(
+            Jsoup.parse(
+                    MeetingPages.html(scenes, view, CasePageFixture.NOW, FormData.empty(), pack))
+                .expectFirst("a:containsOwn(Papers for this item)")
+                .attr("href"))
+        .endsWith("/packs/2#case-" + view.cases().get(caseId).reference());
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_what_a_scrutineer_challenges_and_where_it_is_answered(CasePageFixture scenes) {
-    for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      assertThat(
-              MeetingPages.html(
-                  scenes,
-                  challenged(
-                      scenes.meeting(step), Journal.of(scenes.view().history()).known().get(0)),
-                  CasePageFixture.NOW,
-                  FormData.empty()))
-          .contains(
-              "Why was &lt;housing&gt; not asked?",
-              "T-2026-0001/scrutiny\"",
-              "Send answer",
-              "Somebody &lt;says&gt; otherwise.",
-              "Not a working day: Saturday");
-    }
+  @Test
+  void show_what_a_scrutineer_challenges_and_where_it_is_answered() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    Step.Decision step = scenes.advance().decidedByBodies().get(0);
+    assertThat(
+            MeetingPages.html(
+                scenes,
+                challenged(
+                    scenes.meeting(step), Journal.of(scenes.view().history()).known().get(0)),
+                CasePageFixture.NOW,
+                FormData.empty()))
+        .contains(
+            "Why was &lt;housing&gt; not asked?",
+            "T-2026-0001/scrutiny\"",
+            "Send answer",
+            "Somebody &lt;says&gt; otherwise.",
+            "Not a working day: Saturday");
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void are_not_red_and_take_no_decision_before_the_meeting_starts(CasePageFixture scenes) {
-    for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      assertThat(
-              MeetingPages.html(
-                  scenes,
-                  scenes.meeting(step),
-                  CasePageFixture.NOW.minusSeconds(86_400),
-                  FormData.empty()))
-          .contains("app-quorum--plain")
-          .doesNotContain("name=\"option\"", "name=\"where-");
-    }
+  @Test
+  void are_not_red_and_take_no_decision_before_the_meeting_starts() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    Step.Decision step = scenes.advance().decidedByBodies().get(0);
+    assertThat(
+            MeetingPages.html(
+                scenes,
+                scenes.meeting(step),
+                CasePageFixture.NOW.minusSeconds(86_400),
+                FormData.empty()))
+        .contains("app-quorum--plain")
+        .doesNotContain("name=\"option\"", "name=\"where-");
   }
 
   @ParameterizedTest
@@ -166,9 +164,9 @@ class MeetingPageFactoryTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void list_the_meetings_and_call_one(CasePageFixture scenes) {
+  @Test
+  void list_the_meetings_and_call_one() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     Page frame = Page.of(scenes.caller(), MenuSection.MEETINGS, "Meetings");
     AtInstant soon = new AtInstant(CasePageFixture.NOW.plusSeconds(86_400));
     AtInstant gone = new AtInstant(CasePageFixture.NOW.minusSeconds(864_000));

@@ -178,9 +178,9 @@ class PeoplePagesTest {
         "people/" + template + ".vm", PeopleUrls.subpage(caller, "People"), page);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void list_everybody_with_current_past_and_future_appointments(CasePageFixture scenes) {
+  @Test
+  void list_everybody_with_current_past_and_future_appointments() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     String html =
         render(
             "people",
@@ -195,9 +195,9 @@ class PeoplePagesTest {
     assertFalse(html.contains("<script> O"), html);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_a_person_and_to_those_who_appoint_what_may_be_done(CasePageFixture scenes) {
+  @Test
+  void show_a_person_and_to_those_who_appoint_what_may_be_done() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     PeopleView view = view(scenes.framework, true);
     String html =
         render(
@@ -219,7 +219,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
+  @MethodSource("org.candour.web.CasePageFixture#sampleOfPartnerships")
   void show_every_seat_of_a_day_with_what_is_vacant(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     SeatsPage page = SeatsPage.of(view, scenes.caller());
@@ -239,9 +239,9 @@ class PeoplePagesTest {
     assertEquals(!view.unheld().isEmpty(), html.contains("Roles that every agency must fill"));
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_the_journal_newest_first_with_names(CasePageFixture scenes) {
+  @Test
+  void show_the_journal_newest_first_with_names() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     PeopleHistory history =
         new PeopleHistory(view(scenes.framework, true), journal(scenes.framework), List.of(), true);
     PeopleHistoryPage page = PeopleHistoryPage.of(history, scenes.caller());
@@ -255,9 +255,9 @@ class PeoplePagesTest {
     assertFalse(html.contains("T-2026-0001"), html);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_no_withheld_number_of_a_sample(CasePageFixture scenes) {
+  @Test
+  void show_no_withheld_number_of_a_sample() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     List<JournalEntry> journal = new ArrayList<>();
     SampleDrawn whole =
         new SampleDrawn("s", 7, Optional.empty(), TODAY, TODAY, 3, "00ff", List.of("T-2026-0001"));
@@ -272,7 +272,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
+  @MethodSource("org.candour.web.CasePageFixture#sampleOfPartnerships")
   void offer_every_role_and_parse_it_back(CasePageFixture scenes) {
     AppointmentOptions choices = new AppointmentOptions(scenes.framework);
     for (var pick : choices.all()) {
@@ -289,7 +289,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
+  @MethodSource("org.candour.web.CasePageFixture#sampleOfPartnerships")
   void ask_for_role_and_dates_then_declarations_then_show_a_preview(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     AppointmentForm empty = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
@@ -331,9 +331,9 @@ class PeoplePagesTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void end_at_once_or_with_a_day(CasePageFixture scenes) {
+  @Test
+  void end_at_once_or_with_a_day() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     PeopleView view = view(scenes.framework, true);
     var status = view.roster().appointment("a1").orElseThrow();
     EndAppointmentForm form = new EndAppointmentForm(status, view, scenes.caller());

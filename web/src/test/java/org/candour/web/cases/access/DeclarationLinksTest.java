@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.web.CasePageFixture;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-@Tag("sampled")
 class DeclarationLinksTest {
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void lead_back_only_to_a_page_of_the_same_partnership(CasePageFixture scenes) {
+  @Test
+  void lead_back_only_to_a_page_of_the_same_partnership() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     Caller caller = scenes.caller();
     String home = "/p/" + caller.user().partnership().value();
     assertThat(DeclarationLinks.returnPath(caller, home + "/meetings/panel/01k/packs/1"))

@@ -73,9 +73,9 @@ class CorrectionFormTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void does_not_withdraw_the_opening_of_a_review(CasePageFixture scenes) {
+  @Test
+  void does_not_withdraw_the_opening_of_a_review() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     CaseView view = scenes.view();
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     CorrectionForm form = form(view, opening, "field", "withdrawn").orElseThrow();

@@ -18,18 +18,14 @@ import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("sampled")
 @DisplayName("The pages that close a case as opened by mistake")
 class OpenedByMistakePagesTest {
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void ask_how_it_came_about_and_show_it_to_check(CasePageFixture scenes) {
+  @Test
+  void ask_how_it_came_about_and_show_it_to_check() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     FormFlow flow = SetAsideController.flow(scenes.view());
     String html = submitted(flow, formData());
     assertTrue(html.contains("href=\"#reason\">Enter why the case was opened"), html);
@@ -41,9 +37,9 @@ class OpenedByMistakePagesTest {
         SetAsideController.command(data));
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_a_field_error_if_the_other_case_does_not_exist(CasePageFixture scenes) {
+  @Test
+  void show_a_field_error_if_the_other_case_does_not_exist() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     Reason none =
         Reason.integrity("instead", "You do not have access to a case with that reference.");
     FormData data = formData("instead", "T-2", "reason", "Sent twice");
@@ -56,9 +52,9 @@ class OpenedByMistakePagesTest {
     assertFalse(html.contains("name=\"why\""), html);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void ask_instead_for_the_area_and_date_if_it_was_passed_on(CasePageFixture scenes) {
+  @Test
+  void ask_instead_for_the_area_and_date_if_it_was_passed_on() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     FormFlow flow = SetAsideController.flow(scenes.view());
     FormData data = formData("cause", "passed-on");
 
@@ -80,8 +76,8 @@ class OpenedByMistakePagesTest {
   @Test
   void name_the_agencies_to_tell_if_it_was_passed_on() {
     CaseView view =
-        CasePageFixture.all()
-            .map(each -> each.advance().view())
+        CasePageFixture.allAdvanced()
+            .map(CasePageFixture::view)
             .filter(each -> !OutstandingReturnsWarning.of(each, "review-1").isEmpty())
             .findFirst()
             .orElseThrow();

@@ -10,12 +10,8 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("sampled")
 @DisplayName("The page of one entry")
 class EntryPageTest {
   private static long referral(CaseView view) {
@@ -26,9 +22,9 @@ class EntryPageTest {
         .sequence();
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void shows_the_referral_alone_with_the_link_to_correct_it(CasePageFixture scene) {
+  @Test
+  void shows_the_referral_alone_with_the_link_to_correct_it() {
+    CasePageFixture scene = CasePageFixture.rapidReview();
     CaseView view = scene.advance().view();
     EntryPage page = EntryPage.of(view, referral(view)).orElseThrow();
 

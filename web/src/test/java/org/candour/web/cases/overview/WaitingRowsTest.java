@@ -24,8 +24,8 @@ class WaitingRowsTest {
   @Test
   void gives_an_agencys_contact_and_reminds_only_those_that_can_be_emailed() {
     CaseView view =
-        CasePageFixture.all()
-            .map(fixture -> fixture.advance().view())
+        CasePageFixture.allAdvanced()
+            .map(CasePageFixture::view)
             .filter(each -> returns(each).size() > 1)
             .findFirst()
             .orElseThrow();

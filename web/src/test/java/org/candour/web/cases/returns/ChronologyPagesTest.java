@@ -58,8 +58,8 @@ class ChronologyPagesTest {
 
   private static ReturnView asking(Value saved) {
     CaseView view =
-        CasePageFixture.all()
-            .map(casePageFixture -> casePageFixture.advance().view())
+        CasePageFixture.allAdvanced()
+            .map(CasePageFixture::view)
             .filter(caseView -> step(caseView).isPresent())
             .findFirst()
             .orElseThrow();

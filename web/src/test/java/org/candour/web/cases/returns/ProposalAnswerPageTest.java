@@ -31,8 +31,8 @@ class ProposalAnswerPageTest {
 
   private static String askedUntil(LocalDate day) {
     CaseView view =
-        CasePageFixture.all()
-            .map(fixture -> fixture.advance().view())
+        CasePageFixture.allAdvanced()
+            .map(CasePageFixture::view)
             .filter(each -> !AgencyReturn.in(each.assessment()).isEmpty())
             .findFirst()
             .orElseThrow();

@@ -33,8 +33,8 @@ class ReturnApprovalPagesTest {
   /** Renders the page of a return as if its policy required approval. */
   private static String page(ManagerApprovalPanel approval) {
     CaseView view =
-        CasePageFixture.all()
-            .map(casePageFixture -> casePageFixture.advance().view())
+        CasePageFixture.allAdvanced()
+            .map(CasePageFixture::view)
             .filter(caseView -> step(caseView).isPresent())
             .findFirst()
             .orElseThrow();

@@ -2,6 +2,7 @@ package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.inOrder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -93,8 +94,8 @@ class ReturnPagesTest {
   }
 
   static Stream<CasePageFixture> asking() {
-    return CasePageFixture.all()
-        .filter(casePageFixture -> step(casePageFixture.advance().view()).isPresent());
+    return CasePageFixture.allAdvanced()
+        .filter(casePageFixture -> step(casePageFixture.view()).isPresent());
   }
 
   static Stream<CasePageFixture> sample() {
@@ -104,7 +105,7 @@ class ReturnPagesTest {
   @ParameterizedTest
   @MethodSource("sample")
   void have_a_form_with_room_for_what_is_known_in_every_partnership(CasePageFixture scenes) {
-    String html = render(of(scenes.advance().view()), FormData.empty(), List.of());
+    String html = render(of(scenes.view()), FormData.empty(), List.of());
     assertTrue(html.contains("value=\"send\""), html);
     assertTrue(html.contains("Look at &lt;March&gt; first."), html);
     assertTrue(html.contains("name=\"answer-"), html);
@@ -117,7 +118,7 @@ class ReturnPagesTest {
   void say_that_no_due_date_is_set_only_if_no_deadline_has_one() {
     CaseView view =
         asking()
-            .map(fixture -> fixture.advance().view())
+            .map(CasePageFixture::view)
             .filter(
                 each ->
                     step(each).orElseThrow().due().stream().anyMatch(due -> due.day().isPresent()))
@@ -148,11 +149,7 @@ class ReturnPagesTest {
   @Test
   void show_what_a_colleague_saved_and_send_only_what_was_changed() {
     CaseView view =
-        asking()
-            .map(casePageFixture -> casePageFixture.advance().view())
-            .filter(ReturnPagesTest::asks)
-            .findFirst()
-            .orElseThrow();
+        asking().map(CasePageFixture::view).filter(ReturnPagesTest::asks).findFirst().orElseThrow();
     String field = narrative(of(view)).field().id();
     ReturnView returnView = of(view, saved(field, "Seen twice."));
     String html = render(returnView, FormData.empty(), List.of());
@@ -175,11 +172,7 @@ class ReturnPagesTest {
   @Test
   void show_who_saved_first_and_what_they_wrote() {
     CaseView view =
-        asking()
-            .map(casePageFixture -> casePageFixture.advance().view())
-            .filter(ReturnPagesTest::asks)
-            .findFirst()
-            .orElseThrow();
+        asking().map(CasePageFixture::view).filter(ReturnPagesTest::asks).findFirst().orElseThrow();
     String field = narrative(of(view)).field().id();
     ReturnView returnView = of(view, saved(field, "Seen twice."));
     ReturnForm returnForm =
@@ -195,7 +188,7 @@ class ReturnPagesTest {
   @ParameterizedTest
   @MethodSource("sample")
   void show_no_rule_ids_and_send_no_nil_return_unconfirmed(CasePageFixture scenes) {
-    ReturnView view = of(scenes.advance().view());
+    ReturnView view = of(scenes.view());
 
     assertThat(render(view, FormData.empty(), List.of()))
         .doesNotContain("app-rule", "Assumed", "name=\"do\" value=\"answer\"");
@@ -205,7 +198,7 @@ class ReturnPagesTest {
   void keep_the_selected_type_of_return_with_the_draft() {
     ReturnView blank =
         asking()
-            .map(fixture -> of(fixture.advance().view()))
+            .map(fixture -> of(fixture.view()))
             .filter(view -> new ReturnForm(view, FormData.empty()).options().size() > 1)
             .findFirst()
             .orElseThrow();
@@ -232,7 +225,7 @@ class ReturnPagesTest {
   }
 
   private static Stream<ReturnView> returns() {
-    return asking().map(fixture -> of(fixture.advance().view()));
+    return asking().map(fixture -> of(fixture.view()));
   }
 
   @Test
@@ -266,12 +259,13 @@ class ReturnPagesTest {
         returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
 
     assertThat(render(view, FormData.empty(), List.of()))
-        .containsSubsequence(
-            "value=\"summary\"",
-            "answer-basic-facts",
-            "Key events (optional)",
-            "value=\"death-forms\"",
-            "answer-good-enough")
+        .containsPattern(
+            inOrder(
+                "value=\"summary\"",
+                "answer-basic-facts",
+                "Key events (optional)",
+                "value=\"death-forms\"",
+                "answer-good-enough"))
         .doesNotContain("answer-died");
     assertThat(
             ((ReturnCommand.SendReturn)
@@ -323,7 +317,7 @@ class ReturnPagesTest {
 
   @Test
   void let_the_user_who_attached_a_file_remove_it() {
-    CaseView view = asking().findFirst().orElseThrow().advance().view();
+    CaseView view = asking().findFirst().orElseThrow().view();
     List<FileView> files = view.history().stream().map(entry -> file(entry.sequence())).toList();
     String html =
         TestPageRenderer.page(

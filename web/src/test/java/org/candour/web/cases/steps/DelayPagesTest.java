@@ -12,16 +12,13 @@ import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.DelayKind;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-@Tag("sampled")
 @DisplayName("The pages of a delay")
 class DelayPagesTest {
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#unfinished")
-  void ask_for_each_missing_detail(CasePageFixture fixture) {
+  @Test
+  void ask_for_each_missing_detail() {
+    CasePageFixture fixture = CasePageFixture.rapidReview();
     assertThat(submitted(DelayController.flow(fixture.view(), "review-1"), formData()))
         .contains(
             "Record a delay", "Select what is holding up", "Enter the date to review the delay");

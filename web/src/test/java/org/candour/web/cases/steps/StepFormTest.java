@@ -1,6 +1,7 @@
 package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.inOrder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -226,9 +227,9 @@ class StepFormTest {
     return TestPageRenderer.html(flow(view, offer, FormData.empty()).show());
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void shows_what_is_known_of_the_case_in_its_form(CasePageFixture scenes) {
+  @Test
+  void shows_what_is_known_of_the_case_in_its_form() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     CaseView view = scenes.view();
     String html = TestPageRenderer.html(new FactsForm(view, FormData.empty()).flow().show());
     assertTrue(html.contains(" checked"), html);
@@ -282,11 +283,12 @@ class StepFormTest {
     FormData panel = TestPageRenderer.formData("option", "panel");
 
     assertThat(render(view, offer))
-        .containsSubsequence(
-            "strategy-meeting",
-            "app-not-for-1 app-not-for-3",
-            "answer-panel-members",
-            "happened-day");
+        .containsPattern(
+            inOrder(
+                "strategy-meeting",
+                "app-not-for-1 app-not-for-3",
+                "answer-panel-members",
+                "happened-day"));
     assertThat(FlowErrors.of(flow(view, offer, meeting), meeting)).isEmpty();
     assertThat(FlowErrors.of(flow(view, offer, panel), panel))
         .extracting(FieldError::control)

@@ -1,6 +1,7 @@
 package org.candour.web.meetings.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.inOrder;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -94,12 +95,12 @@ class DecisionAtMeetingTest {
   void says_what_a_tick_does_and_then_leads_with_the_disagreement() {
     assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
         .contains("Everyone must agree. If you tick anyone, select Record a disagreement.")
-        .containsSubsequence("value=\"decide\"", "value=\"disagree\"");
+        .containsPattern(inOrder("value=\"decide\"", "value=\"disagree\""));
 
     fields.putSingle("dissent", page().votes().voters().get(0).id());
     assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
         .containsOnlyOnce("value=\"disagree\"")
-        .containsSubsequence("value=\"disagree\"", "value=\"decide\"");
+        .containsPattern(inOrder("value=\"disagree\"", "value=\"decide\""));
   }
 
   @Test

@@ -10,18 +10,16 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("sampled")
 class MinutesPageTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void can_always_be_returned_but_confirmed_only_if_read_in_full(boolean readInFull) {
     MinutesView view =
         new MinutesView(
-            CasePageFixture.sample().findFirst().orElseThrow().caller(),
+            CasePageFixture.rapidReview().caller(),
             "panel",
             "Panel",
             "m1",

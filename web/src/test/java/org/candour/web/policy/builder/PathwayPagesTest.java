@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.DraftRow;
@@ -48,13 +46,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PathwayPagesTest {
   private static final LocalDate MONDAY = LocalDate.of(2026, 6, 1);
 
-  static Stream<CasePageFixture> partnerships() {
-    Set<String> seen = new HashSet<>();
-    return CasePageFixture.all().filter(scene -> seen.add(scene.framework.partnership().value()));
-  }
-
   static Stream<CasePageFixture> sample() {
-    return Sample.last(partnerships());
+    return Sample.last(CasePageFixture.partnerships());
   }
 
   private static OpenDraft draft(CasePageFixture scene, UnaryOperator<String> change) {
@@ -147,7 +140,7 @@ class PathwayPagesTest {
 
   @Test
   void changed_new_and_unreachable_steps_are_marked() {
-    CasePageFixture scene = partnerships().findFirst().orElseThrow();
+    CasePageFixture scene = CasePageFixture.partnerships().findFirst().orElseThrow();
     ReviewType type = scene.framework.caseTypes().get(0);
     String steps = PathwayGraph.stepsPath(type);
     Step changed = type.steps().get(0);
@@ -190,7 +183,7 @@ class PathwayPagesTest {
         TemplateDraft.withStep(Map.of("name", "Log it", "who", "business-manager"));
     Document page =
         pathway(
-            draft(partnerships().findFirst().orElseThrow(), text -> policy.yaml()),
+            draft(CasePageFixture.partnerships().findFirst().orElseThrow(), text -> policy.yaml()),
             policy.framework().orElseThrow().caseTypes().get(0));
 
     assertThat(page.select("a[href*=precedes]").eachAttr("href"))

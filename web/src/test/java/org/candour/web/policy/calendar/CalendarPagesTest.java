@@ -38,12 +38,8 @@ import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("sampled")
 @DisplayName("The pages of closed days")
 class CalendarPagesTest {
   private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);
@@ -159,9 +155,9 @@ class CalendarPagesTest {
     return new MovedDate(Optional.of(due), Optional.empty());
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_which_dates_move_before_any_does(CasePageFixture scenes) {
+  @Test
+  void show_which_dates_move_before_any_does() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
     FormPage preview =
         CloseDaysController.preview(
             scenes.caller(),

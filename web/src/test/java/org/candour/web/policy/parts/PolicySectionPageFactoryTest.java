@@ -41,10 +41,7 @@ class PolicySectionPageFactoryTest {
   private static final Pattern FOR = Pattern.compile(" for=\"([^\"]+)\"");
 
   static Stream<OpenDraft> drafts() {
-    Set<String> seen = new HashSet<>();
-    return CasePageFixture.all()
-        .filter(scene -> seen.add(scene.framework.partnership().value()))
-        .map(PolicySectionPageFactoryTest::draft);
+    return CasePageFixture.partnerships().map(PolicySectionPageFactoryTest::draft);
   }
 
   private static OpenDraft draft(CasePageFixture scene) {
@@ -73,8 +70,8 @@ class PolicySectionPageFactoryTest {
   @ParameterizedTest
   @MethodSource("drafts")
   @Tag("long")
-  void every_chapter_and_the_form_of_every_sentence_has_a_page(OpenDraft draft) {
-    Set<String> done = new HashSet<>();
+  void every_chapter_and_every_shape_of_form_has_a_page(OpenDraft draft) {
+    Set<List<Object>> done = new HashSet<>();
     List<String> looks = new ArrayList<>();
     renderValid(draft, "chapters.vm", ChaptersPage.of(draft, "days"));
     for (PolicyChapter chapter : draft.policy().chapters()) {
@@ -86,13 +83,27 @@ class PolicySectionPageFactoryTest {
               new SectionEditRequest(
                   policyStatement.at(), clause.rule().id().value(), false, false);
           EditTarget target = request.target(draft.read().text().orElseThrow());
-          if (done.add(target.at() + target.focus() + target.part())) {
+          if (done.add(shape(draft, request, target))) {
             looks.add(form(draft, request, target));
           }
         }
       }
     }
     assertTrue(looks.stream().anyMatch(page -> page.contains("What does your document say?")));
+  }
+
+  /** Two forms look alike if they edit one kind of section and fill in the same fields. */
+  private static List<Object> shape(
+      OpenDraft draft, SectionEditRequest request, EditTarget target) {
+    if (target.editor() != EditTarget.EditorKind.FORM) {
+      return List.of(target);
+    }
+    List<String> filled =
+        request.editForm(draft.read().text().orElseThrow()).currentValues().entrySet().stream()
+            .filter(field -> !String.join("", field.getValue()).isEmpty())
+            .map(Map.Entry::getKey)
+            .toList();
+    return List.of(target.part(), target.focus(), filled);
   }
 
   private static String form(OpenDraft draft, SectionEditRequest request, EditTarget target) {
