@@ -44,10 +44,6 @@ class PdfPrinterTest {
       this.places = places;
     }
 
-    byte[] pdf() {
-      return pdf;
-    }
-
     List<Place> places() {
       return places;
     }
