@@ -215,7 +215,11 @@ class ActionListTest {
   }
 
   private static int statementsOfList(Agreed all, String person) {
-    return StatementRecorder.during(() -> all.seenBy(person, ActionSearchCriteria.open())).size();
+    PanelFixture panel = all.panel();
+    return StatementRecorder.during(
+            () ->
+                panel.newNode().actions().list(panel.user(person), ActionSearchCriteria.open(), 1))
+        .size();
   }
 
   @Test
