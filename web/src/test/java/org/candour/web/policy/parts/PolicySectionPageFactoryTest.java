@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,6 +33,7 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -41,16 +43,19 @@ class PolicySectionPageFactoryTest {
   private static final Pattern FOR = Pattern.compile(" for=\"([^\"]+)\"");
 
   static Stream<OpenDraft> drafts() {
-    return CasePageFixture.partnerships().map(PolicySectionPageFactoryTest::draft);
+    return CasePageFixture.partnerships().map(scene -> draft(scene, text -> text));
   }
 
-  private static OpenDraft draft(CasePageFixture scene) {
+  private static String withError(String text) {
+    return text.replaceFirst("within: (\\d+) working days", "within: 9$1 working days")
+        .replaceFirst("who: ([a-z-]+)\n", "who: nobody-known\n");
+  }
+
+  private static OpenDraft draft(CasePageFixture scene, UnaryOperator<String> change) {
     String text =
         new String(BundledFrameworks.text(scene.framework.partnership()), StandardCharsets.UTF_8);
     ParsedDraft base = ParsedDraft.of(text, UploadContext.unknown());
-    String changed =
-        text.replaceFirst("within: (\\d+) working days", "within: 9$1 working days")
-            .replaceFirst("who: ([a-z-]+)\n", "who: nobody-known\n");
+    String changed = change.apply(text);
     DraftView view =
         new DraftView(
             new DraftRow("d", "Changes", scene.framework.version(), DraftRow.State.OPEN, 2),
@@ -67,29 +72,51 @@ class PolicySectionPageFactoryTest {
         scene.caller(), view, ParsedDraft.of(changed, UploadContext.unknown()), base);
   }
 
-  @ParameterizedTest
-  @MethodSource("drafts")
+  @Test
   @Tag("long")
-  void every_chapter_and_every_shape_of_form_has_a_page(OpenDraft draft) {
+  void every_shape_of_form_has_a_page() {
     Set<List<Object>> done = new HashSet<>();
     List<String> looks = new ArrayList<>();
-    renderValid(draft, "chapters.vm", ChaptersPage.of(draft, "days"));
-    for (PolicyChapter chapter : draft.policy().chapters()) {
-      String page = renderValid(draft, "chapter.vm", ChapterPage.of(draft, chapter));
-      assertFalse(page.contains("nobody-known\""), chapter.title());
-      for (PolicyClause clause : chapter.allClauses().toList()) {
-        for (PolicyStatement policyStatement : clause.statements()) {
-          SectionEditRequest request =
-              new SectionEditRequest(
-                  policyStatement.at(), clause.rule().id().value(), false, false);
-          EditTarget target = request.target(draft.read().text().orElseThrow());
-          if (done.add(shape(draft, request, target))) {
-            looks.add(form(draft, request, target));
-          }
+    for (OpenDraft draft : drafts().toList()) {
+      for (SectionEditRequest request : requests(draft)) {
+        EditTarget target = request.target(draft.read().text().orElseThrow());
+        if (done.add(shape(draft, request, target))) {
+          looks.add(form(draft, request, target));
         }
       }
     }
     assertTrue(looks.stream().anyMatch(page -> page.contains("What does your document say?")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#partnerships")
+  @Tag("long")
+  void a_draft_with_an_error_has_its_chapters_and_the_form_of_a_step(CasePageFixture scene) {
+    OpenDraft draft = draft(scene, PolicySectionPageFactoryTest::withError);
+    renderValid(draft, "chapters.vm", ChaptersPage.of(draft, "days"));
+    for (PolicyChapter chapter : draft.policy().chapters()) {
+      String page = renderValid(draft, "chapter.vm", ChapterPage.of(draft, chapter));
+      assertFalse(page.contains("nobody-known\""), chapter.title());
+    }
+    SectionEditRequest step =
+        requests(draft).stream()
+            .filter(request -> request.at().contains(".steps."))
+            .findFirst()
+            .orElseThrow();
+    form(draft, step, step.target(draft.read().text().orElseThrow()));
+  }
+
+  private static List<SectionEditRequest> requests(OpenDraft draft) {
+    List<SectionEditRequest> requests = new ArrayList<>();
+    for (PolicyChapter chapter : draft.policy().chapters()) {
+      for (PolicyClause clause : chapter.allClauses().toList()) {
+        for (PolicyStatement statement : clause.statements()) {
+          requests.add(
+              new SectionEditRequest(statement.at(), clause.rule().id().value(), false, false));
+        }
+      }
+    }
+    return requests;
   }
 
   /** Two forms look alike if they edit one kind of section and fill in the same fields. */
