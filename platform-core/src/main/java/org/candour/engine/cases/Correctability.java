@@ -1,33 +1,126 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
-import org.candour.domain.journal.ProtectionEvent;
+import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 
 /** Says which parts of an entry can be corrected. The validator and the pages both ask it. */
 public record Correctability(JournalEvent event, Assessment assessment) {
+  /**
+   * A kind that is not listed cannot be corrected at all. {@link #refusal} limits some that are.
+   */
+  private static final Set<Class<? extends JournalEvent>> ALLOWED =
+      Set.of(
+          AccessEvent.AccessAsked.class,
+          AccessEvent.AccessEnded.class,
+          AccessEvent.AccessGiven.class,
+          AccessEvent.AccessRefused.class,
+          AccessEvent.AnswerAgreed.class,
+          AccessEvent.ConflictDeclared.class,
+          AccessEvent.ConflictEnded.class,
+          AccessEvent.DeclarationsMade.class,
+          AccessEvent.InviteeJoined.class,
+          AccessEvent.TakesPart.class,
+          AccessEvent.TakesPartNoLonger.class,
+          ActionPlanEvent.ActionAgreed.class,
+          ActionPlanEvent.ActionAnswered.class,
+          ActionPlanEvent.ActionChanged.class,
+          ActionPlanEvent.ActionReported.class,
+          ActionPlanEvent.ActionsReminded.class,
+          ActionPlanEvent.ImpactCheckBooked.class,
+          ActionPlanEvent.ImpactChecked.class,
+          ActionPlanEvent.MeasureSet.class,
+          ActionPlanEvent.RecommendationAnswered.class,
+          ActionPlanEvent.Recommended.class,
+          AgencyEvent.AgenciesAsked.class,
+          AgencyEvent.AgenciesNamed.class,
+          CommentEvent.CommentAnswered.class,
+          CommentEvent.DraftCirculated.class,
+          CommentEvent.DraftCommented.class,
+          CommissionEvent.CandidateRecorded.class,
+          CommissionEvent.CostRecorded.class,
+          CommissionEvent.ReviewerAsked.class,
+          CommissionEvent.ReviewerReplied.class,
+          ContactEvent.ContactMade.class,
+          ContactEvent.ContactNoted.class,
+          ContactEvent.PromiseClosed.class,
+          ContactEvent.PromiseMade.class,
+          Corrected.class,
+          CorrectionEvent.RecordAnswered.class,
+          DecisionEvent.Agreed.class,
+          AttendanceCorrected.class,
+          DecisionEvent.DecisionMade.class,
+          DecisionEvent.DisagreementEscalated.class,
+          DecisionEvent.DisagreementRaised.class,
+          DecisionEvent.DisagreementSettled.class,
+          DecisionEvent.EndorsementGiven.class,
+          DelayEvent.DelayEnded.class,
+          DelayEvent.DelayReviewed.class,
+          DelayEvent.DelayStarted.class,
+          DisclosureEvent.MatchesConfirmed.class,
+          ValuesErased.class,
+          FileEvent.FileAttached.class,
+          FurtherReferralEvent.FactsReferred.class,
+          FurtherReferralEvent.PersonReferred.class,
+          FurtherReferralEvent.ReferralAdded.class,
+          LearningEvent.FindingRecorded.class,
+          LearningEvent.LearningShared.class,
+          LearningEvent.ParticipantAdded.class,
+          NoteEvent.CaseNoteAdded.class,
+          ProgressEvent.DayPlanned.class,
+          ProgressEvent.Extended.class,
+          ProgressEvent.NoticeSent.class,
+          ProgressEvent.PackSent.class,
+          ProgressEvent.SittingCalledOff.class,
+          ProgressEvent.SittingPlanned.class,
+          ProgressEvent.StepDone.class,
+          ReturnEvent.ColleagueProposed.class,
+          ReturnEvent.MoreTimeAsked.class,
+          ReturnEvent.ReturnClosed.class,
+          ReturnEvent.ReturnProposalAnswered.class,
+          ReturnEvent.ReturnRestricted.class,
+          ReturnEvent.ReturnUploaded.class,
+          CaseOpened.class,
+          ReviewEvent.CasePassedOn.class,
+          ReviewEvent.CaseSetAside.class,
+          ReviewEvent.FactsRecorded.class,
+          ReviewOpened.class,
+          ScrutinyEvent.ChallengeAnswered.class,
+          ScrutinyEvent.ScrutinyNoted.class);
+
   /**
    * Whether an answer, {@link Corrected#HAPPENED} or {@link Corrected#WITHDRAWN} can be corrected.
    */
@@ -53,10 +146,6 @@ public record Correctability(JournalEvent event, Assessment assessment) {
       return Optional.of(
           Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
               .withRemedy("Lift the legal hold, or place a new one."));
-    }
-    if (event instanceof CaseLinkEvent || event instanceof ProtectionEvent) {
-      return Optional.of(
-          Reason.integrity("place", "That entry cannot be corrected in the history."));
     }
     if (event instanceof AuditEvent) {
       return Optional.of(
@@ -130,6 +219,10 @@ public record Correctability(JournalEvent event, Assessment assessment) {
       return Optional.of(
           Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
               .withRemedy("Publish a corrected version and move the case to it."));
+    }
+    if (!ALLOWED.contains(event.getClass())) {
+      return Optional.of(
+          Reason.integrity("place", "That entry cannot be corrected in the history."));
     }
     if (event.attachedFile().isPresent() && event.answers().containsKey(field)) {
       return Optional.of(
