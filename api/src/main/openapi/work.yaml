@@ -217,7 +217,7 @@ components:
     CaseTasks:
       x-record: org.candour.api.work.worklist.CaseTasksResponse
       properties:
-        queued: { description: The caller's tasks that follow another of theirs because they have no due date or are notices of the same decision. They can be done now. }
+        queued: { description: "The caller's tasks that follow another of theirs because they have no due date or, from version 2026-12-31, are notices of the same decision. They can be done now." }
         waitingForOthers: { description: Only from the reviews that the caller reads in full. }
     Home:
       x-record: org.candour.api.work.worklist.HomeResponse

@@ -204,6 +204,10 @@ public record Task(
     return review.equals(reviewId) || review.equals(ReviewType.OF_CASE);
   }
 
+  public Task unqueued() {
+    return ranked(new Rank(rank.position(), false, rank.followers()));
+  }
+
   Task ranked(Rank other) {
     return new Task(review, step, kind, owner, name, timing, other);
   }

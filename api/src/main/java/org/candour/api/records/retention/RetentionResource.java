@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
@@ -42,8 +43,10 @@ public class RetentionResource extends AbstractResource {
   @GET
   public RetentionResponse.ListResponse list() {
     TenantUser user = user();
+    boolean knowsReferrals =
+        !ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
     return retentionService
-        .list(user)
+        .list(user, knowsReferrals)
         .map(
             all -> RetentionResponse.ListResponse.of(all, historyService.countDueForDisposal(user)))
         .orElseThrow(ProblemException::notFound);

@@ -6,6 +6,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.json.ApiVersionFallbacks;
 
 /** REST endpoint for the tasks of one case. */
 @Path("partnerships/{partnership}/cases/{reference}/tasks")
@@ -14,6 +15,8 @@ import org.candour.api.common.filter.AbstractResource;
 public class CaseTasksResource extends AbstractResource {
   @GET
   public CaseTasksResponse list() {
-    return CaseTasksResponse.of(openCase());
+    return ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER))
+        ? CaseTasksResponse.beforeDecember31(openCase())
+        : CaseTasksResponse.of(openCase());
   }
 }

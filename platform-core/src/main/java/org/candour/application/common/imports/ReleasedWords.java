@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The words that release 1.0.0 read rightly, which are default matches for released API dates. The
- * table is frozen: everyone else is asked what a value means.
+ * The words that release 1.0.0 read rightly, which are default matches for API dates before
+ * 2026-12-31. The table is frozen: everyone else is asked what a value means.
  */
 public enum ReleasedWords {
   ATTENDANCE(
       Map.of(
-          "attended", "present|completed?|(white )?(heavy )?check mark",
+          "attended", "present|in person|online|late|completed?|(white )?(heavy )?check mark",
           "absent",
               "dna|apologies|cancell?ed|withdrawn|no show|not attended|not attending|waiting list")),
   MEMBERSHIP(

@@ -36,7 +36,7 @@ record RetentionListBuilder(RetentionQueries records) {
     return records.request();
   }
 
-  RetentionView.Listed all() {
+  RetentionView.Listed build(boolean withReferrals) {
     RequestContext request = request();
     PartnershipData data = request.data();
     AccessScope scope =
@@ -53,7 +53,9 @@ record RetentionListBuilder(RetentionQueries records) {
         .distinct()
         .forEach(body -> collectMeetings(body, past, held));
     collectPeople(past, held);
-    collectReferrals(past, held);
+    if (withReferrals) {
+      collectReferrals(past, held);
+    }
     past.sort(Comparator.comparing(row -> row.until().orElseThrow()));
     return new RetentionView.Listed(
         !records.retention().equals(RetentionRules.notSet()),

@@ -88,4 +88,12 @@ class PastedAttendanceTest {
         .containsExactly(new Course.Participant(0, "A", "a@x.org", ""));
     assertThrows(RollbackException.class, () -> list.read(Strictness.FULL).participants());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Present", "In person", "In-person", "Online", "Late"})
+  void takes_the_words_for_attendance_that_release_1_0_took(String word) {
+    PastedAttendance list =
+        new PastedAttendance("Name,Email,Attendance\nA,a@x.org," + word, List.of());
+    assertThat(list.read(Strictness.STRICT).participants()).hasSize(1);
+  }
 }
