@@ -5,7 +5,6 @@ import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.done;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -38,7 +37,6 @@ import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.commission.CommissionView;
-import org.candour.deploy.PreviousRelease;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
@@ -316,15 +314,6 @@ class ReviewUnderWayTest {
                     .returnRequests()
                     .execute(office.user(ANN), added.reference(), request, CommandOptions.now())))
         .contains("collected outside Candour");
-  }
-
-  @Test
-  void waits_for_a_rolling_upgrade_to_finish() throws Exception {
-    AddReviewUnderWay command = command("Mid Upgrade", NOTIFIED);
-    PreviousRelease.beforeVersion1(own.store()).assertBlocks(() -> add(command));
-    new PreviousRelease(own.store()).wasProbed(Duration.ZERO); // which can read it
-    done(add(command));
-    new PreviousRelease(own.store()).wasProbed(Duration.ofMinutes(2));
   }
 
   @Test

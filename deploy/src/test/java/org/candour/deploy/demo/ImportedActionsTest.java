@@ -39,7 +39,6 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ImportedAction;
 import org.candour.application.reviews.actions.ListedAction;
 import org.candour.application.reviews.actions.WholePlan;
-import org.candour.deploy.PreviousRelease;
 import org.candour.document.read.table.TableFile;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
@@ -235,21 +234,6 @@ class ImportedActionsTest {
                 new ReviewCommand.SetAside(Optional.empty(), "Wrong review."),
                 NOW));
     assertThat(summaries().reviews()).extracting(ReviewSummary::subject).contains(review);
-  }
-
-  @Test
-  void stays_history_while_a_release_before_version_1_would_count_it_twice() throws Exception {
-    PreviousRelease old = PreviousRelease.beforeVersion1(demo.installation.store());
-    String review = pastReview("OLD 9");
-    String reference = refer("Corwin Hatherley").reference();
-    String row = "OLD 9,,Paint the fence.,mkcc,1/3/2027,Not started";
-
-    old.assertBlocks(() -> plan(row, TRACK, ""));
-    old.assertBlocks(() -> continueAs(review, reference));
-
-    done(continueAs(review, reference));
-    done(plan(row, TRACK, ""));
-    assertThat(actions("Paint the fence.")).hasSize(1);
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +50,6 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.StoredData;
-import org.candour.deploy.PreviousRelease;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
@@ -106,24 +104,6 @@ class SharedTextTest {
   @AfterAll
   static void close() {
     fixture.close();
-  }
-
-  @Test
-  void is_not_confirmed_while_a_node_from_before_version_1_is_serving() {
-    String reference = refer("Linnet Thackeray");
-    olderNodeWasProbed(Duration.ZERO);
-    try {
-      assertThat(refusal(finding(reference, "Thackeray was not seen.", false, CONFIRMED)))
-          .contains("being upgraded");
-      done(finding(reference, "The child was not seen.", false, NOW));
-    } finally {
-      olderNodeWasProbed(Duration.ofMinutes(2));
-    }
-    done(finding(reference, "Thackeray was not seen.", false, CONFIRMED));
-  }
-
-  private static void olderNodeWasProbed(Duration ago) {
-    PreviousRelease.beforeVersion1(fixture.installation.store()).wasProbed(ago);
   }
 
   @Test

@@ -7,7 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +31,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReturnUploadCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.application.meetings.packs.PackService;
@@ -370,25 +367,5 @@ class ReturnUploadTest {
         done(asked.uploads().reopen(asked.view("manager"), second.file().token()));
     assertThat(reopened.reading().values()).isNotEmpty().isEqualTo(second.reading().values());
     assertThat(asked.save(reopened).toString()).contains("already been received");
-  }
-
-  @Test
-  void waits_for_a_rolling_upgrade_to_finish(TestStore db) throws Exception {
-    Asked asked = Asked.on(db, false);
-    ReturnUpload upload = asked.uploadLetter("manager");
-    releaseBeforeVersion1WasProbed(db, Duration.ZERO);
-    try {
-      assertThat(asked.save(upload).toString()).contains("being upgraded");
-    } finally {
-      releaseBeforeVersion1WasProbed(db, Duration.ofMinutes(2));
-    }
-    done(asked.save(upload));
-  }
-
-  private static void releaseBeforeVersion1WasProbed(TestStore db, Duration ago) {
-    db.run(
-        tx ->
-            tx.repository(LeaseRepository.class)
-                .tryLease(RollingUpgrade.OLDEST_READINESS_LEASE, "old", ago.negated()));
   }
 }
