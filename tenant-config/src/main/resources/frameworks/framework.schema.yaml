@@ -79,9 +79,11 @@ x-key-groups:
   cumulative lists: [tells, facts, each of, not if]
   # The meeting at which an example's action happens.
   example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
-  # The previous release cannot parse a policy that has one, as a key or as a value.
-  unreleased: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
+  # Release 1.0.0 cannot parse a policy that has one, as a key or as a value.
+  added in 1 1: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]
+  # The same for every release so far.
+  unreleased: []
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 

@@ -11,14 +11,9 @@ import org.candour.application.common.store.Store;
 
 /** Test fixture: a node of an earlier release, as its readiness probes show it. */
 public record PreviousRelease(Store store, String lease) {
-  /** A node of release 1.0.0. */
+  /** A node of release 1.0.0, the oldest that can serve beside this one. */
   public PreviousRelease(Store store) {
-    this(store, RollingUpgrade.PREVIOUS_READINESS_LEASE);
-  }
-
-  /** A node of an installation that skips release 1.0.0. */
-  public static PreviousRelease beforeVersion1(Store store) {
-    return new PreviousRelease(store, RollingUpgrade.OLDEST_READINESS_LEASE);
+    this(store, RollingUpgrade.RELEASE_1_0_LEASE);
   }
 
   /** Checks that a command is refused while the node serves, then stops the node. */

@@ -33,6 +33,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.Occasion;
+import org.candour.domain.framework.OldestReader;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReminderSchedule;
@@ -80,7 +81,7 @@ final class FrameworkRootParser {
                 .map(this::day)
                 .orElse(LocalDate.EPOCH),
             root.text("changes"),
-            root.hasAnywhere(KeyGroup.UNRELEASED.keys()));
+            oldestReader(root));
     Map<String, String> words = texts(root, "words");
     Map<String, Agency> agencies = root.subsections("agencies", this::agency);
     Map<String, Post> posts = root.subsections("posts", this::post);
@@ -239,5 +240,14 @@ final class FrameworkRootParser {
     return section.texts("is").stream()
         .map(id -> context.names().check(SymbolKind.TAG, id))
         .collect(Collectors.toSet());
+  }
+
+  private static OldestReader oldestReader(YamlSection root) {
+    if (root.hasAnywhere(KeyGroup.UNRELEASED.keys())) {
+      return OldestReader.UNRELEASED;
+    }
+    return root.hasAnywhere(KeyGroup.ADDED_IN_1_1.keys())
+        ? OldestReader.RELEASE_1_1
+        : OldestReader.RELEASE_1_0;
   }
 }

@@ -60,7 +60,7 @@ public record Framework(
   /**
    * Which version of whose policy this is.
    *
-   * @param usesNewLanguage whether its text has anything that the previous release cannot parse
+   * @param oldestReader the oldest release that can parse its text
    */
   public record Edition(
       PartnershipId partnership,
@@ -68,7 +68,7 @@ public record Framework(
       int version,
       LocalDate inForceFrom,
       String changes,
-      boolean usesNewLanguage) {}
+      OldestReader oldestReader) {}
 
   /**
    * How days are counted.
@@ -289,7 +289,7 @@ public record Framework(
   /** Returns a copy with another version number and effective date. */
   public Framework withVersion(int number, LocalDate from) {
     Edition other =
-        new Edition(partnership(), name(), number, from, changes(), edition.usesNewLanguage());
+        new Edition(partnership(), name(), number, from, changes(), edition.oldestReader());
     return new Framework(
         other, dayCounting, glossary, structure, procedures, rulebook, administration);
   }

@@ -154,7 +154,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
   private String keepAsSent(RequestContext.OpenedCase opened, String agency, FamilyMerger merger) {
     return addWithFiles(
         opened,
-        RollingUpgrade.isUnderWay(context.tx())
+        RollingUpgrade.refuses(FurtherReferralEvent.ReferralAdded.class, context.tx())
             ? notes(origin() + answers())
             : entries(reviewIn(opened), agency, merger));
   }

@@ -8,6 +8,7 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.OldestReader;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -21,19 +22,18 @@ import org.candour.domain.rule.Reason;
 /**
  * Refuses entries and policies that an earlier release cannot read, or would miscount, while one of
  * its nodes is serving. A node shows that it is serving by taking its release's lease at every
- * readiness probe. An operator may skip a release, so each earlier lease is still checked.
+ * readiness probe. An operator may skip a release, so each lease since 1.0.0 is checked. Nodes from
+ * before that must be stopped for an upgrade.
  */
 public final class RollingUpgrade {
-  public static final String READINESS_LEASE = "ready-3";
+  public static final String READINESS_LEASE = "ready-4";
+  public static final String RELEASE_1_1_LEASE = "ready-3";
+  public static final String RELEASE_1_0_LEASE = "ready-2";
 
-  /** The lease of release 1.0.0. */
-  public static final String PREVIOUS_READINESS_LEASE = "ready-2";
+  /** The kinds of entry that no release has yet. */
+  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS = Set.of();
 
-  /** The lease of every release before 1.0.0. */
-  public static final String OLDEST_READINESS_LEASE = "ready";
-
-  /** The kinds of entry that this release adds. */
-  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
+  private static final Set<Class<? extends JournalEvent>> RELEASE_1_1_EVENTS =
       Set.of(
           ReviewEvent.CasePassedOn.class,
           DelayEvent.DelayStarted.class,
@@ -56,12 +56,10 @@ public final class RollingUpgrade {
   private RollingUpgrade() {}
 
   static void requireReadable(JournalEntry entry, Store.Tx tx) {
-    boolean isNew = NEW_EVENTS.contains(entry.event().getClass()) || answersInReport(entry.event());
-    if (isNew) {
-      requireStopped(PREVIOUS_READINESS_LEASE, tx);
-    }
-    if (isNew || Version1Additions.areUsedBy(entry)) {
-      requireStopped(OLDEST_READINESS_LEASE, tx);
+    JournalEvent event = entry.event();
+    if (refuses(event.getClass(), tx)
+        || (answersInReport(event) && isOlderServing(OldestReader.RELEASE_1_1, tx))) {
+      throw RollbackException.refused(UPGRADING);
     }
   }
 
@@ -74,23 +72,29 @@ public final class RollingUpgrade {
 
   /** Returns why a policy cannot be stored yet, if a node that cannot parse it is serving. */
   public static Optional<Reason> refusal(Framework policy, Store.Tx tx) {
-    boolean isNew = policy.edition().usesNewLanguage();
-    boolean waits =
-        (isNew && isServing(PREVIOUS_READINESS_LEASE, tx))
-            || ((isNew || Version1Additions.areUsedBy(policy))
-                && isServing(OLDEST_READINESS_LEASE, tx));
-    return waits ? Optional.of(UPGRADING) : Optional.empty();
+    return isOlderServing(policy.edition().oldestReader(), tx)
+        ? Optional.of(UPGRADING)
+        : Optional.empty();
   }
 
-  /** Whether {@link #NEW_EVENTS} would be refused now. */
-  public static boolean isUnderWay(Store.Tx tx) {
-    return isServing(PREVIOUS_READINESS_LEASE, tx) || isServing(OLDEST_READINESS_LEASE, tx);
+  /** Whether an entry of this kind would be refused now. */
+  public static boolean refuses(Class<? extends JournalEvent> kind, Store.Tx tx) {
+    return isOlderServing(oldestReader(kind), tx);
   }
 
-  private static void requireStopped(String lease, Store.Tx tx) {
-    if (isServing(lease, tx)) {
-      throw RollbackException.refused(UPGRADING);
+  private static OldestReader oldestReader(Class<? extends JournalEvent> kind) {
+    if (NEW_EVENTS.contains(kind)) {
+      return OldestReader.UNRELEASED;
     }
+    return RELEASE_1_1_EVENTS.contains(kind) ? OldestReader.RELEASE_1_1 : OldestReader.RELEASE_1_0;
+  }
+
+  private static boolean isOlderServing(OldestReader reader, Store.Tx tx) {
+    return switch (reader) {
+      case RELEASE_1_0 -> false;
+      case RELEASE_1_1 -> isServing(RELEASE_1_0_LEASE, tx);
+      case UNRELEASED -> isServing(RELEASE_1_0_LEASE, tx) || isServing(RELEASE_1_1_LEASE, tx);
+    };
   }
 
   /** A probe from before this node started may have come from the process that it replaced. */

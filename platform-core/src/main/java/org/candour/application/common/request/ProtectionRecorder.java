@@ -40,7 +40,7 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
     Journal after = Journal.of(journal).plus(added);
     boolean erases = added.stream().anyMatch(entry -> entry.event() instanceof ErasureEvent);
     return unrecorded(Journal.of(journal), after)
-        .filter(event -> erases || !RollingUpgrade.isUnderWay(tx))
+        .filter(event -> erases || !RollingUpgrade.refuses(ProtectionsRecorded.class, tx))
         .map(event -> entryAfter(after.get(after.size() - 1), event))
         .map(entry -> Stream.concat(added.stream(), Stream.of(entry)).toList())
         .orElse(added);

@@ -16,6 +16,7 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -27,7 +28,7 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
 
   /** Returns how many cases it read. It reads none while a node of that release is serving. */
   int run(PartnershipId partnership) {
-    if (store.inTransactionWithRetry(RollingUpgrade::isUnderWay)) {
+    if (store.inTransactionWithRetry(tx -> RollingUpgrade.refuses(ProtectionsRecorded.class, tx))) {
       return 0;
     }
     List<CaseRow> rows =
