@@ -14,13 +14,16 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
+import org.candour.engine.validation.ValidationResult;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A strict requirement refuses an act, and flags a released client's")
@@ -47,6 +50,16 @@ class StrictRequirementsTest {
         "read the whole case");
   }
 
+  @ParameterizedTest
+  @EnumSource(Strictness.class)
+  void the_newest_requirement_refuses_no_released_version(Strictness strictness) {
+    Proposal proposal = proposal(new ReviewEvent.FactsRecorded(Map.of()), strictness);
+    ValidationResult result = new ValidationResult(proposal);
+    result.addNewestRequirement(Reason.input("why", "Enter a reason."), "It has no reason.");
+
+    assertThat(result.forbids("why")).isEqualTo(strictness == Strictness.FULL);
+  }
+
   private void assertStrict(JournalEvent event, String text) {
     assertThat(((Ruling.Refused) ruling(event, Strictness.FULL)).reasons().toString())
         .contains(text);
@@ -56,17 +69,19 @@ class StrictRequirementsTest {
   }
 
   private Ruling ruling(JournalEvent event, Strictness strictness) {
+    return Engine.validate(asked.caseFile(), proposal(event, strictness));
+  }
+
+  private Proposal proposal(JournalEvent event, Strictness strictness) {
     Instant now = asked.assessment().about();
-    return Engine.validate(
-        asked.caseFile(),
-        new Proposal(
-            List.of(event),
-            new AtInstant(now),
-            now,
-            new Actor(PeopleFixtures.CLERK, "clerk"),
-            EntryBasis.ACT,
-            Optional.empty(),
-            strictness,
-            false));
+    return new Proposal(
+        List.of(event),
+        new AtInstant(now),
+        now,
+        new Actor(PeopleFixtures.CLERK, "clerk"),
+        EntryBasis.ACT,
+        Optional.empty(),
+        strictness,
+        false);
   }
 }

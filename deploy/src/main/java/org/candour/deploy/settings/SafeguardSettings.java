@@ -43,8 +43,8 @@ public final class SafeguardSettings {
     }
     if (!settings.flag("candour.api.strict", false)) {
       warnings.add(
-          "Clients of earlier API versions can record what the pages refuse, such as a sign-off"
-              + " without a report. Set candour.api.strict=true once they are ready (see docs/settings.md).");
+          "Clients of API versions before 2026-12-30 can record what the pages refuse, such as a"
+              + " decision without a chair. Set candour.api.strict=true once they are ready (see docs/settings.md).");
     }
     return isProduction(settings) ? warnings : List.of();
   }

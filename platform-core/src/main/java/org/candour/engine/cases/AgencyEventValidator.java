@@ -107,7 +107,7 @@ final class AgencyEventValidator {
                 + approval.name()
                 + "” must come first.");
     String flag = "Agencies were added before “" + approval.name() + "”.";
-    if (context.proposal().strictness() == Strictness.FULL && !context.reported()) {
+    if (context.proposal().strictness().includes(Strictness.RELEASE_1_1) && !context.reported()) {
       result.addViolation(reason, flag);
     } else {
       result.note(Optional.of(approval.rule()), flag);

@@ -27,6 +27,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -326,7 +327,7 @@ record CaseContext(
               if (proposal.why().filter(why -> !why.isBlank()).isPresent()) {
                 result.addViolation(reason);
               } else {
-                result.addNewestRequirement(reason, reason.message());
+                result.addRequirement(Strictness.RELEASE_1_1, reason, reason.message());
               }
             });
   }

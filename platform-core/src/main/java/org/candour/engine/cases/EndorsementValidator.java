@@ -15,6 +15,7 @@ import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.participants.MemberResponses;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -142,7 +143,8 @@ final class EndorsementValidator {
           .filter(decision -> !decision.isDone())
           .ifPresent(
               decision ->
-                  result.addNewestRequirement(
+                  result.addRequirement(
+                      Strictness.RELEASE_1_1,
                       StepReader.prerequisiteMissing(step, List.of(decision)),
                       "Recorded before the decision that it responds to."));
     }

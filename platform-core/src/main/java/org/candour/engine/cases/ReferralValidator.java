@@ -25,6 +25,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -202,7 +203,10 @@ public final class ReferralValidator {
         } else if (question.concerns(option, facts)) {
           question
               .validate(answers)
-              .ifPresent(reason -> result.addNewestRequirement(reason, Gaps.without(question)));
+              .ifPresent(
+                  reason ->
+                      result.addRequirement(
+                          Strictness.RELEASE_1_1, reason, Gaps.without(question)));
         }
       }
       validate(others, option, answers, facts, result);

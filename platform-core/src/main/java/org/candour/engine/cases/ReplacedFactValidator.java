@@ -11,6 +11,7 @@ import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.FactsAnswered;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -35,7 +36,8 @@ final class ReplacedFactValidator {
                   && isStep(event)
                   && before.isAnsweredForEach(id)
                   && !recorded.equals(value.open())) {
-                result.addNewestRequirement(
+                result.addRequirement(
+                    Strictness.RELEASE_1_1,
                     Reason.input(id, "Each subject has their own answer to “" + fact.label() + "”.")
                         .withRemedy("Leave it out here, and change it in the case details."),
                     "The answer to “"

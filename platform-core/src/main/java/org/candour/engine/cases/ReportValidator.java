@@ -17,6 +17,7 @@ import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates editing a review's report, sending it to the chair and the chair's response. */
@@ -49,7 +50,8 @@ record ReportValidator(
         .assessment()
         .review(key.review())
         .flatMap(review -> SendingRule.refusal(review, key.step(), context.caseFile().journal()))
-        .ifPresent(reason -> result.addNewestRequirement(reason, Gaps.WITHOUT_REPORT));
+        .ifPresent(
+            reason -> result.addRequirement(Strictness.RELEASE_1_1, reason, Gaps.WITHOUT_REPORT));
   }
 
   private void validate(ReportEvent event) {
@@ -187,7 +189,8 @@ record ReportValidator(
   private void requireChecked(ReviewStatus review, ReportTemplate template) {
     for (String id : new ReportTextChecks(caseFile, review).outstanding().keySet()) {
       String name = template.section(id).orElseThrow().name();
-      result.addNewestRequirement(
+      result.addRequirement(
+          Strictness.RELEASE_1_1,
           Reason.input(id, "Check that the section “" + name + "” is still true."),
           Gaps.WITHOUT_TEXT_CHECK);
     }
@@ -195,7 +198,8 @@ record ReportValidator(
 
   private void requireLatestDecision(ReviewStatus review) {
     if (!result.forbids("review") && SendingRule.isSuperseded(review, caseFile.journal())) {
-      result.addNewestRequirement(
+      result.addRequirement(
+          Strictness.RELEASE_1_1,
           Reason.integrity(
                   "submission", "The decision has changed since this report was sent to you.")
               .withRemedy("Include the changes before you sign it off."),
@@ -230,7 +234,8 @@ record ReportValidator(
 
   private void requireAnswer(ReportTemplate.Section section, PathwayQuestion question) {
     if (ReportContent.isRequired(question)) {
-      result.addNewestRequirement(
+      result.addRequirement(
+          Strictness.RELEASE_1_1,
           Reason.of(
               question.rule().orElseThrow().at(Enforcement.REFUSE),
               section.id(),

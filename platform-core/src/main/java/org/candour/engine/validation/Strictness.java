@@ -13,10 +13,16 @@ public enum Strictness {
   /** For API version 2026-12-26, which predates the strict requirements. */
   PARTIAL,
 
-  /** For API version 2026-12-30, which has the requirements of release 1.0.0. */
+  /**
+   * For API version 2026-12-30, which has the requirements of release 1.0.0. A strict installation
+   * raises earlier versions to this level, and no further.
+   */
   STRICT,
 
-  /** For pages, the newest API version, and every version if the installation is strict. */
+  /** For API version 2026-12-31, which has the requirements of release 1.1.0. */
+  RELEASE_1_1,
+
+  /** For pages, and an API version that has not been released. */
   FULL;
 
   /** Whether the requirements that were introduced at that level apply at this one. */

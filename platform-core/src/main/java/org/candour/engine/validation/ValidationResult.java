@@ -103,23 +103,24 @@ public final class ValidationResult {
    * it.
    */
   public void addStrictRefusal(Reason reason, String gap) {
-    if (strictness.includes(Strictness.STRICT)) {
-      addViolation(reason);
-    } else {
-      flag(EntryFlag.Kind.GAP, reason, gap);
-    }
+    addRefusal(Strictness.STRICT, reason, gap);
+  }
+
+  /** Adds the violation of a requirement that no released API version has. */
+  public void addNewestRequirement(Reason reason, String gap) {
+    addRequirement(Strictness.FULL, reason, gap);
   }
 
   /**
-   * Adds the violation of a requirement that no released API version has. It refuses only an act
-   * under {@link Strictness#FULL}. A report of the past, or a released client's act, takes effect
-   * and is flagged as incomplete.
+   * Adds the violation of a requirement that refuses only an act, from the level that introduced
+   * it. A report of the past, or an earlier client's act, takes effect and is flagged as
+   * incomplete.
    *
    * @param gap what is missing, as a sentence without personal data
    */
-  public void addNewestRequirement(Reason reason, String gap) {
-    if (strictness == Strictness.FULL && basis == EntryBasis.ACT) {
-      addViolation(reason);
+  public void addRequirement(Strictness since, Reason reason, String gap) {
+    if (basis == EntryBasis.ACT) {
+      addRefusal(since, reason, gap);
     } else {
       flag(EntryFlag.Kind.GAP, reason, gap);
     }
@@ -129,8 +130,8 @@ public final class ValidationResult {
    * The same for something that takes effect now, so that calling it a past event does not excuse
    * it.
    */
-  public void addNewestRefusal(Reason reason, String gap) {
-    if (strictness == Strictness.FULL) {
+  public void addRefusal(Strictness since, Reason reason, String gap) {
+    if (strictness.includes(since)) {
       addViolation(reason);
     } else {
       flag(EntryFlag.Kind.GAP, reason, gap);

@@ -206,7 +206,7 @@ public class YamlPolicyTexts implements PolicyTextService {
         .filter(departure -> departure.reason().isEmpty())
         .filter(
             departure ->
-                strictness.includes(Strictness.FULL) || departure.earlierReason().isEmpty())
+                strictness.includes(Strictness.RELEASE_1_1) || departure.earlierReason().isEmpty())
         .map(Departure::refusal)
         .toList();
   }

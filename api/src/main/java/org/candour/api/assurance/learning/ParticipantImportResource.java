@@ -42,7 +42,7 @@ public class ParticipantImportResource extends AbstractResource {
             .view(user(), reference)
             .filter(found -> found.review(review).isPresent())
             .orElseThrow(ProblemException::notFound);
-    ImportRequest request = ImportRequest.read(json).under(commandOptions().strictness());
+    ImportRequest request = ImportRequest.read(json, commandOptions().strictness());
     Outcome<ImportResult> outcome =
         learningService
             .participantImporter(learning, review)

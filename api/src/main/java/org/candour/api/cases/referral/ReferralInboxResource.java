@@ -113,7 +113,7 @@ public class ReferralInboxResource extends AbstractResource {
       TenantUser user, PublicReferralCommand.DeclineReferrals command, JsonRequest json) {
     json.validate();
     return OutcomeResponses.withoutETag(
-        inbox.decline(user, command, CommandOptions.now()),
+        inbox.decline(user, command, forClient(CommandOptions.now())),
         Response.Status.OK,
         PublicReferralResponse.Listed::of);
   }
@@ -122,7 +122,7 @@ public class ReferralInboxResource extends AbstractResource {
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
     return OutcomeResponses.withoutETag(
-        inbox.turn(user, on, CommandOptions.now()),
+        inbox.turn(user, on, forClient(CommandOptions.now())),
         Response.Status.OK,
         PublicReferralResponse.Listed::of);
   }
@@ -153,7 +153,13 @@ public class ReferralInboxResource extends AbstractResource {
             commandOptions().idempotencyKeyOnly().key());
     json.validate();
     return OutcomeResponses.withoutETag(
-        inbox.execute(user, command, options), Response.Status.OK, PublicReferralResponse::of);
+        inbox.execute(user, command, forClient(options)),
+        Response.Status.OK,
+        PublicReferralResponse::of);
+  }
+
+  private CommandOptions forClient(CommandOptions options) {
+    return options.with(commandOptions().strictness()).atLeastStrict();
   }
 
   @GET

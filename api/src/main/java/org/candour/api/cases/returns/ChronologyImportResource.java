@@ -47,6 +47,8 @@ public class ChronologyImportResource extends AbstractResource {
             .flatMap(view -> returnService.chronologyImporter(user, view))
             .orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
+        ImportRequest.read(json, commandOptions().strictness()).run(importer),
+        Response.Status.OK,
+        ImportResponse::of);
   }
 }

@@ -27,7 +27,6 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.WordForm;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReturnUploadCommand;
-import org.candour.engine.validation.Strictness;
 import org.candour.http.DownloadResponses;
 import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +96,7 @@ public class ReturnUploadResource extends AbstractResource {
             json.texts("restrictedQuestions"),
             json.flag("restrictFile"),
             json.optionalPerson("manager"));
-    CommandOptions options = commandOptions().sharingWithOverride(json).with(Strictness.FULL);
+    CommandOptions options = commandOptions().sharingWithOverride(json).atLeastStrict();
     json.validate();
     return OutcomeResponses.withoutETag(
         uploads.save(view, command, options),

@@ -72,8 +72,8 @@ public record CommandOptionsParser(HttpHeaders headers) {
   }
 
   /**
-   * Returns the requirements for this request: the installation's choice, or else its API
-   * version's.
+   * Returns the requirements of the request's API version. A strict installation adds those of
+   * release 1.0.0 to earlier versions.
    */
   public Strictness strictness() {
     boolean strict =
@@ -88,10 +88,13 @@ public record CommandOptionsParser(HttpHeaders headers) {
   }
 
   static Strictness strictness(LocalDate version, boolean strict) {
-    if (strict || version.isAfter(ApiVersionFallbacks.DECEMBER_30)) {
+    if (version.isAfter(ApiVersionFallbacks.DECEMBER_31)) {
       return Strictness.FULL;
     }
-    if (version.isAfter(ApiVersionFallbacks.DECEMBER_26)) {
+    if (version.isAfter(ApiVersionFallbacks.DECEMBER_30)) {
+      return Strictness.RELEASE_1_1;
+    }
+    if (strict || version.isAfter(ApiVersionFallbacks.DECEMBER_26)) {
       return Strictness.STRICT;
     }
     return version.isBefore(ApiVersionFallbacks.DECEMBER_26)

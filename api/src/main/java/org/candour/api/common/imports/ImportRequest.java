@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.imports.ImportChoices;
@@ -26,9 +27,15 @@ import org.candour.proof.ByteString;
  * A file to import, with the client's choices.
  *
  * @param save whether to save the rows, or only to preview them
+ * @param strictness the requirements of the client's API version, which also add default choices
  */
-public record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
-  public static ImportRequest read(JsonRequest json) {
+public record ImportRequest(
+    ByteString file, ImportChoices choices, boolean save, Strictness strictness) {
+  public ImportRequest {
+    choices = choices.under(strictness);
+  }
+
+  public static ImportRequest read(JsonRequest json, Strictness strictness) {
     Map<Integer, SheetChoice> sheets = new HashMap<>();
     json.objects("sheets", sheet -> Map.entry(sheet.number("number"), sheet(sheet)))
         .forEach(sheet -> sheets.put(sheet.getKey(), sheet.getValue()));
@@ -47,7 +54,8 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
         new ImportRequest(
             file(json),
             new ImportChoices(sheets, values, json.texts("options")),
-            json.flag("save"));
+            json.flag("save"),
+            strictness);
     json.validate();
     return request;
   }
@@ -76,11 +84,6 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
     return run(importer, Optional.empty());
   }
 
-  /** Adds the defaults of the client's API version. */
-  public ImportRequest under(Strictness strictness) {
-    return new ImportRequest(file, choices.under(strictness), save);
-  }
-
   /** Runs an import that shares text, with any reason for confirming its matches. */
   public Outcome<ImportResult> run(TableImport importer, Optional<String> matchReason) {
     TableFile tables;
@@ -90,6 +93,7 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
       return refused(Reason.input("file", unreadable.problem()).withRemedy(unreadable.remedy()));
     }
     ImportPreview<?> preview = importer.preview(tables, choices);
+    requireKnownColumns(preview);
     Optional<Reason> unknown = unknownChoice(preview);
     if (unknown.isPresent()) {
       return refused(unknown.get());
@@ -102,6 +106,15 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
     return save
         ? importer.confirm(tables, choices, matchReason)
         : new Outcome.Done<>(ImportResult.unsaved(preview));
+  }
+
+  /** Released versions accepted an unknown column, so they only get the preview's note. */
+  private void requireKnownColumns(ImportPreview<?> preview) {
+    List<String> unknown = choices.unknownColumns(preview.columns());
+    if (strictness.includes(Strictness.FULL) && !unknown.isEmpty()) {
+      throw InvalidRequestException.of(
+          "values", "This import has no column called “" + unknown.get(0) + "”.");
+    }
   }
 
   /** Finds a choice that had no effect, because a misspelt id would otherwise go unnoticed. */

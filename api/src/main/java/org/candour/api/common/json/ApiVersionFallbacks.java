@@ -73,8 +73,8 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** The API version of release 1.0.0. */
   public static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
 
-  /** The API version of everything added since release 1.0.0. */
-  private static final LocalDate DECEMBER_31 = LocalDate.of(2026, 12, 31);
+  /** The API version of release 1.1.0. */
+  public static final LocalDate DECEMBER_31 = LocalDate.of(2026, 12, 31);
 
   /** The version at the top of the specification. A fallback names its own date, never this. */
   public static final LocalDate NEWEST = DECEMBER_31;

@@ -37,7 +37,7 @@ public class PeopleImportResource extends AbstractResource {
     TableImport importer =
         peopleService.importer(user(), !email.hasServer()).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).under(commandOptions().strictness()).run(importer),
+        ImportRequest.read(json, commandOptions().strictness()).run(importer),
         Response.Status.OK,
         ImportResponse::of);
   }

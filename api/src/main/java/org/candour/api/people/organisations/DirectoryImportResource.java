@@ -40,7 +40,7 @@ public class DirectoryImportResource extends AbstractResource {
     TableImport importer =
         organisationService.importer(user, handOver).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).under(commandOptions().strictness()).run(importer),
+        ImportRequest.read(json, commandOptions().strictness()).run(importer),
         Response.Status.OK,
         ImportResponse::of);
   }

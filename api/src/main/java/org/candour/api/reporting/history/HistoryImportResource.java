@@ -43,7 +43,7 @@ public class HistoryImportResource extends AbstractResource {
             .orElseThrow(ProblemException::notFound);
     Optional<String> matchReason = json.optionalNarrative("matchReason");
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).under(commandOptions().strictness()).run(importer, matchReason),
+        ImportRequest.read(json, commandOptions().strictness()).run(importer, matchReason),
         Response.Status.OK,
         ImportResponse::of);
   }

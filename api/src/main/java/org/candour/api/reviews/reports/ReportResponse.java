@@ -102,9 +102,10 @@ public record ReportResponse(
       List<String> suggestedRecommendations) {
 
     static SectionResponse of(ReportSection section, ReportView report, Strictness strictness) {
-      // Questions, unchecked text and unprintable characters do not hold a released client back.
+      // Questions, unchecked text and unprintable characters hold a client back only from
+      // 2026-12-31.
       List<SectionGap> excused =
-          strictness == Strictness.FULL
+          strictness.includes(Strictness.RELEASE_1_1)
               ? List.of()
               : Stream.concat(
                       section.questions().stream()

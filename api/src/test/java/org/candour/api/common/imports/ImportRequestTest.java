@@ -1,10 +1,14 @@
 package org.candour.api.common.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.api.common.json.InvalidRequestException;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
@@ -82,22 +86,41 @@ class ImportRequestTest {
   }
 
   private static Outcome<ImportResult> save(ImportChoices choices, Strictness strictness) {
-    return new ImportRequest(ByteString.utf8("Name,Gone\nBo,x"), choices, true)
-        .under(strictness)
+    return new ImportRequest(ByteString.utf8("Name,Gone\nBo,x"), choices, true, strictness)
         .run(new UnsavedImport(new Members()));
   }
 
   @Test
-  void asks_the_newest_version_about_leavers_and_tells_a_released_one() {
-    assertThat(save(ImportChoices.NONE, Strictness.FULL))
+  void asks_about_leavers_from_release_1_1_and_tells_an_earlier_client() {
+    assertThat(save(ImportChoices.NONE, Strictness.RELEASE_1_1))
         .isInstanceOf(Outcome.Refused.class)
         .asString()
         .contains("“Gone”", "no-leavers");
-    assertThat(save(ImportChoices.NONE.with(ImportOption.NO_LEAVERS), Strictness.FULL))
+    assertThat(save(ImportChoices.NONE.with(ImportOption.NO_LEAVERS), Strictness.RELEASE_1_1))
         .isInstanceOf(Outcome.Done.class);
     ImportResult released =
         ((Outcome.Done<ImportResult>) save(ImportChoices.NONE, Strictness.STRICT)).result();
     assertThat(released.preview().canSave()).isTrue();
     assertThat(ImportResponse.of(released).notes()).singleElement().asString().contains("“Gone”");
+  }
+
+  @Test
+  void rejects_a_value_for_an_unknown_column_but_only_tells_a_released_client() {
+    ImportChoices misspelt =
+        new ImportChoices(
+                Map.of(), Map.of(new ImportChoices.ColumnText("stauts", "Left"), "left"), Set.of())
+            .with(ImportOption.NO_LEAVERS);
+
+    assertThat(
+            assertThrows(InvalidRequestException.class, () -> save(misspelt, Strictness.FULL))
+                .reasons())
+        .singleElement()
+        .asString()
+        .contains("values", "“stauts”");
+    for (Strictness released : EnumSet.range(Strictness.LENIENT, Strictness.RELEASE_1_1)) {
+      ImportResult result = ((Outcome.Done<ImportResult>) save(misspelt, released)).result();
+      assertThat(result.saved()).isTrue();
+      assertThat(ImportResponse.of(result).notes()).anyMatch(note -> note.contains("“stauts”"));
+    }
   }
 }

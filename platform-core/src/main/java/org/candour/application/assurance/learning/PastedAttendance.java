@@ -106,8 +106,8 @@ final class PastedAttendance {
   record Reading(List<Course.Participant> participants, List<Integer> unclearLines) {}
 
   /**
-   * Reads the list. There is no preview, so one unreadable line refuses them all. For a released
-   * API version, unclear attendance leaves out only its own line.
+   * Reads the list. There is no preview, so one unreadable line refuses them all. Before API
+   * version 2026-12-31, unclear attendance leaves out only its own line.
    */
   Reading read(Strictness strictness) {
     List<Row> rows =
@@ -132,7 +132,7 @@ final class PastedAttendance {
             target,
             new ImportChoices(Map.of(1, layout), Map.of(), Set.of()).under(strictness));
     List<Integer> unclear =
-        strictness == Strictness.FULL || preview.taken().isEmpty()
+        strictness.includes(Strictness.RELEASE_1_1) || preview.taken().isEmpty()
             ? List.of()
             : preview.leftOut().stream()
                 .filter(row -> row.message().endsWith(ImportRow.MATCH_IT))

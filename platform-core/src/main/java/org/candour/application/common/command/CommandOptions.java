@@ -55,6 +55,11 @@ public record CommandOptions(
     return allowsGaps() ? with(Strictness.PARTIAL) : this;
   }
 
+  /** Returns a copy for an act to which the requirements of release 1.0.0 have always applied. */
+  public CommandOptions atLeastStrict() {
+    return with(strictness.includes(Strictness.STRICT) ? strictness : Strictness.STRICT);
+  }
+
   /** Whether a missing document or newly required answer is flagged instead of refused. */
   public boolean allowsGaps() {
     return strictness == Strictness.LENIENT;

@@ -1,6 +1,7 @@
 package org.candour.application.common.imports;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,9 +69,21 @@ public record ImportChoices(
     return new ImportChoices(sheets, values, selected, releasedWords);
   }
 
-  /** A released client gets default matches, and is told about leavers but not asked. */
+  /** Returns the ids in {@link #values} that none of these columns has. */
+  public List<String> unknownColumns(List<ImportColumn> columns) {
+    return values.keySet().stream()
+        .map(ColumnText::column)
+        .filter(id -> columns.stream().noneMatch(column -> column.id().equals(id)))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * A client from before 2026-12-31 gets default matches, and is told about leavers but not asked.
+   */
   public ImportChoices under(Strictness strictness) {
-    return strictness == Strictness.FULL
+    return strictness.includes(Strictness.RELEASE_1_1)
         ? this
         : new ImportChoices(sheets, values, options, true).with(ImportOption.NO_LEAVERS);
   }

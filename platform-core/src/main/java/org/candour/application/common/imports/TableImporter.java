@@ -87,9 +87,21 @@ public final class TableImporter<T> {
         taken,
         leftOut,
         guesses,
-        file.notes(),
+        notes(file),
         problems,
         leaverSigns(file));
+  }
+
+  private List<String> notes(TableFile file) {
+    return Stream.concat(
+            file.notes().stream(),
+            choices.unknownColumns(columns).stream()
+                .map(
+                    id ->
+                        "This import has no column called “"
+                            + id
+                            + "”, so its matches are ignored."))
+        .toList();
   }
 
   private List<String> leaverSigns(TableFile file) {

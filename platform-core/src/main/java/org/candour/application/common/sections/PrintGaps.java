@@ -42,7 +42,7 @@ public final class PrintGaps {
   public static List<Reason> refusal(
       String section, String name, List<SectionGap> gaps, Strictness strictness) {
     return gaps.stream()
-        .filter(gap -> gap.blocking() && strictness.includes(Strictness.FULL))
+        .filter(gap -> gap.blocking() && strictness.includes(Strictness.RELEASE_1_1))
         .map(
             gap ->
                 Reason.input(

@@ -201,11 +201,13 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
                 authority.seats(request.caller().framework(), loaded.assessment().facts()));
     CommandOptions options =
         new CommandOptions(
-            owns ? EntryBasis.ACT : EntryBasis.REPORT,
-            Optional.empty(),
-            context.options().why(),
-            Optional.empty(),
-            Optional.empty());
+                owns ? EntryBasis.ACT : EntryBasis.REPORT,
+                Optional.empty(),
+                context.options().why(),
+                Optional.empty(),
+                Optional.empty())
+            .with(context.options().strictness())
+            .atLeastStrict();
     new CaseCommandHandler(new CommandContext(request, options))
         .append(
             task.row(),
