@@ -294,14 +294,14 @@ class FrameworkJsonSchemaTest {
         .forEach(part -> known.addAll(FrameworkSchema.keys(part).keySet()));
     assertThat(KeyGroup.values())
         .hasSameSizeAs(FrameworkSchema.root().get("x-key-groups").keys())
+        // These list values too, and one is empty after each release.
+        .filteredOn(group -> group != KeyGroup.ADDED_IN_1_1 && group != KeyGroup.UNRELEASED)
         .allSatisfy(
             group ->
                 assertThat(group.keys())
                     .isNotEmpty()
                     .doesNotHaveDuplicates()
-
-                    // The unreleased words include values.
-                    .filteredOn(key -> !known.contains(key) && group != KeyGroup.UNRELEASED)
+                    .filteredOn(key -> !known.contains(key))
                     .isEmpty());
   }
 

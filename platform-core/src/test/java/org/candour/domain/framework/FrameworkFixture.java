@@ -41,7 +41,8 @@ public final class FrameworkFixture {
       Map<String, EscalationPath> ladders,
       Map<String, Rule> rules) {
     return new Framework(
-        new Framework.Edition(partnership, name, version, inForceFrom, changes, false),
+        new Framework.Edition(
+            partnership, name, version, inForceFrom, changes, OldestReader.RELEASE_1_0),
         new Framework.DayCounting(counting, assumedCounting, bankHolidays),
         new Framework.Glossary(words, Map.of()),
         new Framework.Structure(agencies, posts, bodies, Map.of()),

@@ -53,7 +53,7 @@ class UnlessHeardTest {
                 strictness,
                 false));
 
-    if (strictness == Strictness.FULL) {
+    if (strictness.includes(Strictness.RELEASE_1_1)) {
       assertThat(((Ruling.Refused) ruling).reasons())
           .extracting(Reason::field)
           .containsExactly(Optional.of("why"));

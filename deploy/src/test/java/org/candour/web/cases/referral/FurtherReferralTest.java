@@ -194,7 +194,7 @@ class FurtherReferralTest {
         .inTransactionWithRetry(
             tx ->
                 tx.repository(LeaseRepository.class)
-                    .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", length));
+                    .tryLease(RollingUpgrade.RELEASE_1_0_LEASE, "old", length));
   }
 
   private CaseView add(String referral, boolean upgrading) {
