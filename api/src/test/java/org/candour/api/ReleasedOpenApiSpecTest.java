@@ -3,6 +3,7 @@ package org.candour.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +37,10 @@ class ReleasedOpenApiSpecTest {
   private static final LocalDate LATEST = releases().max(LocalDate::compareTo).orElseThrow();
 
   static Stream<LocalDate> releases() {
-    return Stream.of(
-        ApiVersionFallbacks.FIRST,
-        LocalDate.of(2026, 12, 25),
-        LocalDate.of(2026, 12, 26),
-        LocalDate.of(2026, 12, 30));
+    return Stream.of(new File("src/test/resources/released").list())
+        .filter(name -> name.startsWith("openapi-"))
+        .map(name -> LocalDate.parse(name.replaceAll("openapi-|\\.yaml", "")))
+        .sorted();
   }
 
   @ParameterizedTest

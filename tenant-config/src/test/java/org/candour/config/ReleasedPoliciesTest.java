@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,12 +51,19 @@ class ReleasedPoliciesTest {
 
   @ParameterizedTest
   @MethodSource("files")
-  void is_unchanged_and_has_at_most_one_unreleased_successor(ReleasedFile file) throws IOException {
+  void is_unchanged(ReleasedFile file) throws IOException {
     assertThat(ByteString.of(file.read()).sha256().hex())
         .as("Put the released files in %s before you edit them", file.archive(file.edition()))
         .isEqualTo(file.sha256());
-    assertThat(file.archive(file.edition() + 1))
-        .as("Edit the unreleased edition instead of adding another")
-        .doesNotExist();
+  }
+
+  @Test
+  void is_the_only_kind_that_is_archived() throws IOException {
+    try (Stream<Path> bundled = Files.walk(BUNDLED)) {
+      assertThat(bundled.filter(path -> path.toString().endsWith(".zip")))
+          .as("Edit the unreleased edition instead of adding another")
+          .isNotEmpty()
+          .isSubsetOf(files().map(file -> file.archive(file.edition())).toList());
+    }
   }
 }
