@@ -1,4 +1,5 @@
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.openapitools.client.ApiClient;
 import org.openapitools.client.ApiException;
@@ -6,7 +7,6 @@ import org.openapitools.client.api.CasesApi;
 import org.openapitools.client.api.MeetingsApi;
 import org.openapitools.client.api.PeopleApi;
 import org.openapitools.client.model.*;
-import org.candour.deploy.launch.TestClock;
 
 /**
  * Takes a case from its referral to the decision of a meeting, corrects it, and says who may open
@@ -15,13 +15,12 @@ import org.candour.deploy.launch.TestClock;
 public class TakeToADecision extends Program {
   private static final String P = "dudley";
   private static final String BODY = "rapid-review-meeting";
-  private static final String THEN = TestClock.now().minus(Duration.ofDays(14)).toString();
 
   @Override
   void run(ApiClient client) throws ApiException {
     CasesApi cases = new CasesApi(client);
-    String reference = referred(cases);
-    decided(new MeetingsApi(client), reference);
+    String reference = referred(cases, now(cases).minus(Duration.ofDays(14)).toString());
+    decided(new MeetingsApi(client), cases, reference);
     seen.put("corrected", corrected(cases, reference));
     seen.put(
         "kinds",
@@ -32,7 +31,13 @@ public class TakeToADecision extends Program {
     seen.put("named", named(new PeopleApi(client)));
   }
 
-  private static String referred(CasesApi cases) throws ApiException {
+  /** A demo has its own clock, so the time comes from the service. */
+  private static Instant now(CasesApi cases) throws ApiException {
+    String any = cases.listCases(P, null, null).getCases().get(0).getReference();
+    return cases.getCase(P, any, null).getKnownAt().toInstant();
+  }
+
+  private static String referred(CasesApi cases, String then) throws ApiException {
     Referral referral =
         new Referral()
             .type("child-rapid-review")
@@ -41,7 +46,7 @@ public class TakeToADecision extends Program {
             .answers(
                 Map.of("why-refer", "A test.", "safeguarding-lead", "A test.", "lead-agrees", true))
             .basis(Basis.REPORT)
-            .happened(THEN);
+            .happened(then);
     String reference = cases.refer(P, referral, null).getReference();
     DoStep sent =
         new DoStep()
@@ -50,13 +55,14 @@ public class TakeToADecision extends Program {
             .step("scoping-sent")
             .putAnswersItem("records-clause", true)
             .basis(Basis.REPORT)
-            .happened(THEN);
+            .happened(then);
     cases.recordOnCase(P, reference, new CaseEntry(sent), null, null);
     return reference;
   }
 
-  private static void decided(MeetingsApi meetings, String reference) throws ApiException {
-    MeetingCall call = new MeetingCall().startsAt(TestClock.now().toString()).mode(Mode.REMOTE);
+  private static void decided(MeetingsApi meetings, CasesApi cases, String reference)
+      throws ApiException {
+    MeetingCall call = new MeetingCall().startsAt(now(cases).toString()).mode(Mode.REMOTE);
     String meeting = meetings.callMeeting(P, BODY, call, "a-call-of-the-client").getMeeting();
     ListItem item =
         new ListItem()
@@ -80,7 +86,7 @@ public class TakeToADecision extends Program {
             .option("none")
             .answers(answers())
             .basis(Basis.REPORT)
-            .happened(TestClock.now().toString());
+            .happened(now(cases).toString());
     meetings.recordOnMeeting(
         P, BODY, meeting, new MeetingEntry(decide), null, quoted(now.getTag()));
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,20 +34,11 @@ class UpgradeIT {
 
   UpgradeIT() throws StartupException {}
 
+  /** {@link UpgradeTest} upgrades the first release. This takes the newest that has to migrate. */
   @Test
-  void of_the_first_release_is_backed_up_before_migration_and_restores_elsewhere()
-      throws Exception {
-    upgradeAndRollBack(Release.DECEMBER_18);
-  }
-
-  @Test
-  void of_the_previous_release_is_backed_up_before_migration_and_restores_elsewhere()
-      throws Exception {
-    Release.PREVIOUS.copyKey("files.key", home.resolve("keys"));
-    upgradeAndRollBack(Release.PREVIOUS);
-  }
-
-  private void upgradeAndRollBack(Release release) throws Exception {
+  void is_backed_up_before_migration_and_restores_elsewhere() throws Exception {
+    Release release = newestToMigrate();
+    release.copyKey("files.key", home.resolve("keys"));
     Map<String, String> before;
     try (DataDirectory taken = DataDirectory.acquire(home);
         TestDatabase database = TestDatabase.onOwnServer(taken)) {
@@ -83,6 +75,16 @@ class UpgradeIT {
     // A restore records itself, in a schema that has this table.
     List.of(before, rolledBack).forEach(tables -> tables.remove("restored"));
     assertThat(rolledBack).containsExactlyInAnyOrderEntriesOf(before);
+  }
+
+  private static Release newestToMigrate() throws IOException {
+    Release newest = Release.DECEMBER_18;
+    for (Release release : Release.values()) {
+      if (!release.laterMigrations().isEmpty()) {
+        newest = release;
+      }
+    }
+    return newest;
   }
 
   private void start() throws StartupException {

@@ -9,19 +9,29 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
 
 /**
  * A Java client generated from an OpenAPI specification by OpenAPI Generator, which runs in a
  * separate process.
+ *
+ * @param version the API version that it names in its requests
  */
-record GeneratedClient(Path folder, String output) {
+public record GeneratedClient(String version, Path folder, String output) {
+  private static final Path RELEASED = Path.of("../api/src/test/resources/released");
   private static final Path GENERATOR =
       Path.of("target/openapi-generator/openapi-generator-cli.jar").toAbsolutePath();
 
-  static GeneratedClient from(String description, Path folder)
+  /** Generates a client from a specification as it was released. */
+  public static GeneratedClient released(String version) throws IOException, InterruptedException {
+    return from(version, Files.readString(RELEASED.resolve("openapi-" + version + ".yaml")));
+  }
+
+  static GeneratedClient from(String version, String description)
       throws IOException, InterruptedException {
+    Path folder = Path.of("target/it", "client-" + UUID.randomUUID()).toAbsolutePath();
     Files.createDirectories(folder);
     Path document = Files.writeString(folder.resolve("openapi.yaml"), description);
     Path output = folder.resolve("said.txt");
@@ -49,7 +59,7 @@ record GeneratedClient(Path folder, String output) {
     if (!ended || generator.exitValue() != 0) {
       throw new IllegalStateException(generatorOutput);
     }
-    return new GeneratedClient(folder, generatorOutput);
+    return new GeneratedClient(version, folder, generatorOutput);
   }
 
   /**

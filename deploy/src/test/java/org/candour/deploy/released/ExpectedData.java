@@ -2,6 +2,7 @@ package org.candour.deploy.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,15 @@ final class ExpectedData {
 
   private void verifyResponses() throws IOException, InterruptedException {
     for (JsonNode answer : requests("answers")) {
-      JsonNode response = service.readJson(person(answer), path(answer));
+      HttpResponse<byte[]> received =
+          answer.has("send")
+              ? service.send(person(answer), path(answer), answer.get("send"))
+              : service.get(person(answer), path(answer));
+      JsonNode response = ReleasedService.json(received);
+      softly
+          .assertThat(received.statusCode())
+          .as(() -> person(answer) + " " + path(answer) + " " + response)
+          .isEqualTo(answer.path("status").asInt(200));
       verifyContains(response, answer.get("has"), person(answer) + " " + path(answer) + " ");
       String text = response.toString();
       for (String phrase : texts(answer.path("says"))) {

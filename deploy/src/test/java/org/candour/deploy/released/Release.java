@@ -1,5 +1,8 @@
 package org.candour.deploy.released;
 
+import static java.util.Comparator.comparingInt;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -8,18 +11,26 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.tools.ApplicationEntryPoint;
 
 /** A release whose stored data every later release must open. Never change its files. */
 public enum Release {
   DECEMBER_18("2026-12-18", "2026-12-18", 9),
   DECEMBER_26("2026-12-26", "2026-12-25", 42),
   DECEMBER_29("2026-12-29", "2026-12-26", 72),
-  DECEMBER_31("2026-12-31", "2026-12-30", 89);
+  DECEMBER_31("2026-12-31", "2026-12-30", 89),
+  JANUARY_1("2027-01-01", "2026-12-31", 104);
 
-  /** The newest release, 1.0.0. */
-  public static final Release PREVIOUS = DECEMBER_31;
+  public static final Release VERSION_1_0 = DECEMBER_31;
+
+  /** The newest release. */
+  public static final Release PREVIOUS = values()[values().length - 1];
+
+  private static final Path MIGRATIONS =
+      Path.of("../platform-core/src/main/resources/db/migration");
 
   private final String day;
   private final String apiVersion;
@@ -43,7 +54,23 @@ public enum Release {
 
   /** The releases that also left their backup and export encrypted. */
   static List<Release> withEncryption() {
-    return Stream.of(values()).filter(release -> release.compareTo(DECEMBER_31) >= 0).toList();
+    return Stream.of(values())
+        .filter(release -> Files.exists(release.folder().resolve("backup.key")))
+        .toList();
+  }
+
+  /** The migrations that were added after it. */
+  public List<Path> laterMigrations() throws IOException {
+    try (Stream<Path> files = Files.list(MIGRATIONS)) {
+      return files
+          .filter(file -> versionOf(file) > schema)
+          .sorted(comparingInt(Release::versionOf))
+          .toList();
+    }
+  }
+
+  private static int versionOf(Path migration) {
+    return Integer.parseInt(migration.getFileName().toString().replaceFirst("V(\\d+)__.*", "$1"));
   }
 
   /** Copies one of its keys into a directory, because a key that others can read is refused. */
@@ -79,6 +106,23 @@ public enum Release {
 
   JsonNode readJson(String file) throws IOException {
     return new ObjectMapper().readTree(folder().resolve(file).toFile());
+  }
+
+  /** Runs {@code verify} on a migrated database, against these signed heads. */
+  static void assertVerifies(TestDatabase database, Path heads) throws ClassNotFoundException {
+    assertThat(
+            new ApplicationEntryPoint()
+                .verifyPartnerships(database.runtime(), List.of(), storage(heads)))
+        .as("exit code of verify")
+        .isZero();
+  }
+
+  /** Returns the settings of an installation that has only tree heads, and no keys. */
+  static Map<String, String> storage(Path heads) {
+    return Map.of(
+        "candour.heads.folder", heads.toString(),
+        "candour.heads.key", "unused",
+        "candour.files.key", "unused");
   }
 
   /** Loads its database without migrating it. */

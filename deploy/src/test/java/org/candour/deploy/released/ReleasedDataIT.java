@@ -4,31 +4,46 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.candour.deploy.client.ClientPrograms;
+import org.candour.deploy.client.GeneratedClient;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.tools.ApplicationEntryPoint;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each test brings the data in as an operator would, then reads all of it through the API. */
+/**
+ * Each test brings the data in as an operator would. One service reads all of a release's data
+ * through the API, so its other copies need only have the same rows.
+ */
 @DisplayName("The data of an earlier release")
 @Tag("long")
 class ReleasedDataIT {
+  private static final String EXPORTED = "mk-together";
+  private static final Map<Release, TestDatabase> MIGRATED = new EnumMap<>(Release.class);
+
   private final Path home = Path.of("target/it", "released-" + UUID.randomUUID());
   private final TestDatabase database = TestDatabase.withoutTables();
 
-  /**
-   * The migrated database and the restored backup have the same rows, so one service reads both.
-   */
   @ParameterizedTest
   @MethodSource("org.candour.deploy.released.Release#withBackups")
-  void opens_whole_from_its_database_and_its_backup(Release release) throws Exception {
+  void opens_whole_from_its_database_and_its_backup_and_serves_its_programs(Release release)
+      throws Exception {
+    Release.assertVerifies(migrated(release), release.heads());
     run("restore", release.folder().resolve("backup").toString(), release.folder().toString());
     assertRestoredRowsMatchDatabase(release);
     try (ReleasedService service = new ReleasedService(release, home, database)) {
@@ -36,42 +51,90 @@ class ReleasedDataIT {
       if (release == Release.DECEMBER_26) {
         verifyUpdateIsOnlyOffered(service);
       }
+      if (release == Release.VERSION_1_0) {
+        new Version1Requests(service).verify();
+      }
+      runGeneratedClients(release, service);
     }
-    run("verify");
+    Release.assertVerifies(database, home.resolve("heads"));
+  }
+
+  /** This export lacks the files of unsent referrals, and the import re-encrypts the file keys. */
+  @Test
+  void opens_whole_from_the_newest_export() throws Exception {
+    run("import", Release.PREVIOUS.folder().resolve(EXPORTED + ".zip").toString());
+    try (ReleasedService service = new ReleasedService(Release.PREVIOUS, home, database)) {
+      ExpectedData.verify(Release.PREVIOUS, service, EXPORTED::equals);
+    }
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.deploy.released.Release#withBackups")
-  void opens_whole_from_an_exported_partnership(Release release) throws Exception {
-    run("import", release.folder().resolve("mk-together.zip").toString());
-    try (ReleasedService service = new ReleasedService(release, home, database)) {
-      ExpectedData.verify(release, service, "mk-together"::equals);
-    }
+  @MethodSource("org.candour.deploy.released.Release#older")
+  void imports_the_same_rows_from_an_older_export(Release release) throws Exception {
+    assertImportsSameRows(release, EXPORTED + ".zip", Release.storage(home));
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.deploy.released.Release#withEncryption")
+  void imports_the_same_rows_from_its_encrypted_export(Release release) throws Exception {
+    Map<String, String> storage = new HashMap<>(Release.storage(home));
+    storage.put("candour.backup.key", backupKey(release));
+    assertImportsSameRows(release, EXPORTED + ".zip.age", storage);
   }
 
   @ParameterizedTest
   @MethodSource("org.candour.deploy.released.Release#withEncryption")
   void restores_the_same_rows_from_its_encrypted_backup(Release release) throws Exception {
-    Path backup = release.folder().resolve("backup-encrypted");
-    runWithBackupKey(release, "restore", backup.toString(), release.folder().toString());
+    Map<String, String> settings = new HashMap<>(database.settings());
+    settings.put("CANDOUR_BACKUP_KEY", backupKey(release));
+    String backup = release.folder().resolve("backup-encrypted").toString();
+    CommandRun.of(home, settings, "restore", backup, release.folder().toString()).expect(0);
     assertRestoredRowsMatchDatabase(release);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.deploy.released.Release#withEncryption")
-  void opens_whole_from_an_encrypted_export(Release release) throws Exception {
-    runWithBackupKey(release, "import", release.folder().resolve("mk-together.zip.age").toString());
-    try (ReleasedService service = new ReleasedService(release, home, database)) {
-      ExpectedData.verify(release, service, "mk-together"::equals);
+  /** Returns the release's own database, which tests only read. */
+  private static TestDatabase migrated(Release release) throws IOException, InterruptedException {
+    if (!MIGRATED.containsKey(release)) {
+      MIGRATED.put(release, release.loadDatabase().migrate());
     }
+    return Objects.requireNonNull(MIGRATED.get(release));
   }
 
   private void assertRestoredRowsMatchDatabase(Release release) throws Exception {
-    try (TestDatabase migrated = release.loadDatabase().migrate()) {
-      Map<String, String> tables = migrated.checksums();
-      // A restore records itself, and jobs renewed their leases between the backup and the dump.
-      tables.keySet().removeAll(Set.of("restored", "lease"));
-      assertThat(database.checksums()).containsAllEntriesOf(tables);
+    Map<String, String> tables = migrated(release).checksums();
+    // A restore records itself, and jobs renewed their leases between the backup and the dump.
+    tables.keySet().removeAll(Set.of("restored", "lease"));
+    assertThat(database.checksums()).containsAllEntriesOf(tables);
+  }
+
+  private static void assertImportsSameRows(
+      Release release, String export, Map<String, String> storage) throws Exception {
+    try (TestDatabase imported = TestDatabase.migrated();
+        TestDatabase original = TestDatabase.migrated();
+        FileSystem zip = FileSystems.newFileSystem(release.folder().resolve(EXPORTED + ".zip"))) {
+      Path file = release.folder().resolve(export);
+      assertThat(new ApplicationEntryPoint().importPartnership(imported.owner(), file, storage))
+          .as("exit code of import")
+          .isZero();
+      original.copyFrom(migrated(release), List.of(EXPORTED));
+      Map<String, String> tables = original.checksums();
+      // An export leaves out the tables of work in progress, such as queued emails.
+      tables.keySet().removeIf(table -> !Files.exists(zip.getPath("rows", table + ".jsonl")));
+      assertThat(tables).containsKeys("journal_entry", "personal_value", "file_piece");
+      assertThat(imported.checksums()).containsAllEntriesOf(tables);
+    }
+  }
+
+  /** The first release left no backup, so its client uses the oldest data that has one. */
+  private static void runGeneratedClients(Release release, ReleasedService service)
+      throws Exception {
+    ClientPrograms programs =
+        new ClientPrograms(service.baseUrl(), (partnership, person) -> service.token(person));
+    GeneratedClient client = GeneratedClient.released(release.apiVersion());
+    programs.refersAndReads(client);
+    if (release == Release.DECEMBER_26) {
+      programs.readsPapers(client);
+      programs.takesToADecision(GeneratedClient.released(Release.DECEMBER_18.apiVersion()));
     }
   }
 
@@ -94,12 +157,8 @@ class ReleasedDataIT {
         .isEqualTo(404);
   }
 
-  private void runWithBackupKey(Release release, String... arguments)
-      throws IOException, InterruptedException {
-    Path key = release.copyKey("backup.key", Path.of(home + "-backup-key"));
-    Map<String, String> settings = new HashMap<>(database.settings());
-    settings.put("CANDOUR_BACKUP_KEY", key.toAbsolutePath().toString());
-    CommandRun.of(home, settings, arguments).expect(0);
+  private String backupKey(Release release) throws IOException {
+    return release.copyKey("backup.key", Path.of(home + "-backup-key")).toAbsolutePath().toString();
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {

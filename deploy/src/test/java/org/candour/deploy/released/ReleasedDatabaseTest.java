@@ -24,7 +24,6 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.config.BundledFrameworks;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.tools.ApplicationEntryPoint;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -32,15 +31,14 @@ import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Migrates and reads each database without a server. Migrating also fails if a released migration
- * was edited, because the database holds its checksum.
+ * Migrates and reads the newest database without a server. Migrating also fails if any released
+ * migration was edited, because the database holds its checksum. {@link ReleasedDataIT} opens the
+ * others.
  */
 @Tag("database")
-@DisplayName("The database of an earlier release")
+@DisplayName("The database of the previous release")
 class ReleasedDatabaseTest {
   private static final Pattern FILE_URL =
       Pattern.compile(
@@ -53,33 +51,13 @@ class ReleasedDatabaseTest {
           "/api/partnerships/(?<partnership>[^/]+)/public-referrals/(?<referral>[^/]+)"
               + "/files/(?<file>[^/]+)");
 
-  /** The newest database holds the checksum of every released migration. */
   @Test
   void opens_with_its_cases_files_and_signed_heads() throws Exception {
-    verifyDatabase(Release.PREVIOUS);
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @MethodSource("org.candour.deploy.released.Release#older")
-  void opens_when_later_releases_were_skipped(Release release) throws Exception {
-    verifyDatabase(release);
-  }
-
-  private static void verifyDatabase(Release release) throws Exception {
+    Release release = Release.PREVIOUS;
     JsonNode expected = release.readJson("expected.json");
     try (InstallationFixture installation =
         InstallationFixture.on(release.loadDatabase().migrate())) {
-      Map<String, String> settings =
-          Map.of(
-              "candour.heads.folder", release.heads().toString(),
-              "candour.heads.key", "unused",
-              "candour.files.key", "unused");
-      assertThat(
-              new ApplicationEntryPoint()
-                  .verifyPartnerships(installation.database().runtime(), List.of(), settings))
-          .as("exit code of verify")
-          .isZero();
+      Release.assertVerifies(installation.database(), release.heads());
 
       Store store = installation.store();
       ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);

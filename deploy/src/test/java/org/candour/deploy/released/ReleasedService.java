@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,7 +25,8 @@ import org.candour.domain.tenancy.PersonId;
 
 /**
  * Today's service on the data of an earlier release, with an API client of that release. It is not
- * a demo, so it adds no data of its own; the test issues the tokens.
+ * a demo, so it adds no data of its own; the test issues the tokens. It is strict, as the supplied
+ * production settings are.
  */
 final class ReleasedService implements AutoCloseable {
   private static final String ISSUER = "released-data-test";
@@ -47,11 +49,14 @@ final class ReleasedService implements AutoCloseable {
     Map<String, String> settings = new HashMap<>(database.settings());
     settings.put("MP_JWT_VERIFY_ISSUER", ISSUER);
     settings.put("MP_JWT_VERIFY_PUBLICKEY", base64.encodeToString(keys.getPublic().getEncoded()));
+    settings.put("CANDOUR_API_STRICT", "true");
     service = RunningService.start(home, RunningService.freePort(), settings);
   }
 
-  HttpResponse<byte[]> get(String person, String path) throws IOException, InterruptedException {
-    return http.send(request(person, path).build(), HttpResponse.BodyHandlers.ofByteArray());
+  HttpResponse<byte[]> get(String person, String path, String... headers)
+      throws IOException, InterruptedException {
+    return http.send(
+        request(person, path, headers).build(), HttpResponse.BodyHandlers.ofByteArray());
   }
 
   /** The body of a GET that must succeed. */
@@ -63,20 +68,44 @@ final class ReleasedService implements AutoCloseable {
     return JSON.readTree(read(person, path));
   }
 
+  /** The body of a POST that must succeed. */
   JsonNode post(String person, String path, Map<String, ?> body)
       throws IOException, InterruptedException {
+    return JSON.readTree(successful(send(person, path, body)));
+  }
+
+  /** Posts a body as JSON, with these headers as well or instead. */
+  HttpResponse<byte[]> send(String person, String path, Object body, String... headers)
+      throws IOException, InterruptedException {
     HttpRequest request =
-        request(person, path)
+        request(person, path, headers)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)))
             .build();
-    return JSON.readTree(successful(http.send(request, HttpResponse.BodyHandlers.ofByteArray())));
+    return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
   }
 
-  private HttpRequest.Builder request(String person, String path) {
-    return HttpRequest.newBuilder(service.baseUrl().resolve(path))
-        .header("Authorization", "Bearer " + issuer.issue(new PersonId(person), Instant.now()))
-        .header("Candour-Description", release.apiVersion());
+  static JsonNode json(HttpResponse<byte[]> response) throws IOException {
+    return JSON.readTree(response.body());
+  }
+
+  URI baseUrl() {
+    return service.baseUrl();
+  }
+
+  String token(String person) {
+    return issuer.issue(new PersonId(person), Instant.now());
+  }
+
+  private HttpRequest.Builder request(String person, String path, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(baseUrl().resolve(path))
+            .header("Authorization", "Bearer " + token(person))
+            .header("Candour-Description", release.apiVersion());
+    for (int i = 0; i < headers.length; i += 2) {
+      request.setHeader(headers[i], headers[i + 1]);
+    }
+    return request;
   }
 
   private static byte[] successful(HttpResponse<byte[]> response) {

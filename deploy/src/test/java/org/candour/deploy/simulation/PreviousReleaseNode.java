@@ -19,23 +19,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.released.Release;
 
 /**
- * Leaves a case's projections as a node of the previous release would: it does not write the tables
- * and columns that later migrations added.
+ * Leaves a case's projections as a node of release 1.0.0 would, the oldest that can serve beside
+ * this one: it does not write the tables and columns that later migrations added.
  */
 final class PreviousReleaseNode {
-  /** The last migration of the previous release. */
-  private static final int SCHEMA = 89;
-
   /** That release marks each case that it writes with a digest, which is never all zeros. */
   private static final String OWN_DIGEST = "update review_case set derived = tag";
 
   /** Changes when a case gains an entry, or its deadlines are recalculated for a new calendar. */
   private static final String VERSION = "tag, reckoned_by";
 
-  private static final Path MIGRATIONS =
-      Path.of("../platform-core/src/main/resources/db/migration");
   private static final Pattern TABLE = Pattern.compile("(create|alter) table (\\w+)");
   private static final Pattern COLUMN = Pattern.compile("add column (\\w+)");
 
@@ -59,14 +55,9 @@ final class PreviousReleaseNode {
         keys.put(rows.getString(1), rows.getString(2));
       }
     }
-    try (Stream<Path> files = Files.list(MIGRATIONS)) {
-      for (Path file : files.toList()) {
-        String version = file.getFileName().toString().replaceFirst("V(\\d+)__.*", "$1");
-        if (Integer.parseInt(version) > SCHEMA) {
-          Stream.of(Files.readString(file).replaceAll("--.*", "").split(";", -1))
-              .forEach(this::noteAdditions);
-        }
-      }
+    for (Path file : Release.VERSION_1_0.laterMigrations()) {
+      Stream.of(Files.readString(file).replaceAll("--.*", "").split(";", -1))
+          .forEach(this::noteAdditions);
     }
   }
 
