@@ -104,6 +104,10 @@ class ReleasedDataIT {
     Map<String, String> tables = migrated(release).checksums();
     // A restore records itself, and jobs renewed their leases between the backup and the dump.
     tables.keySet().removeAll(Set.of("restored", "lease"));
+    if (release == Release.JANUARY_1) {
+      // Its export signed one more head after the backup. Each copy is verified against its own.
+      tables.keySet().removeAll(Set.of("signed_head", "head_leaf"));
+    }
     assertThat(database.checksums()).containsAllEntriesOf(tables);
   }
 
