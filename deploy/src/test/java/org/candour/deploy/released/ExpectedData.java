@@ -13,13 +13,16 @@ import org.candour.proof.ByteString;
 
 /** Compares a running service with the {@code expected.json} of a release. */
 final class ExpectedData {
+  private final Release release;
   private final JsonNode expected;
   private final ReleasedService service;
   private final Predicate<String> partnerships;
   private final SoftAssertions softly = new SoftAssertions();
 
-  private ExpectedData(JsonNode expected, ReleasedService service, Predicate<String> partnerships) {
-    this.expected = expected;
+  private ExpectedData(Release release, ReleasedService service, Predicate<String> partnerships)
+      throws IOException {
+    this.release = release;
+    this.expected = release.readJson("expected.json");
     this.service = service;
     this.partnerships = partnerships;
   }
@@ -27,8 +30,7 @@ final class ExpectedData {
   /** Checks every expectation about the given partnerships. */
   static void verify(Release release, ReleasedService service, Predicate<String> partnerships)
       throws IOException, InterruptedException {
-    JsonNode expected = release.readJson("expected.json");
-    ExpectedData data = new ExpectedData(expected, service, partnerships);
+    ExpectedData data = new ExpectedData(release, service, partnerships);
     data.verifyCases();
     data.verifyFiles();
     data.verifyResponses();
@@ -108,12 +110,22 @@ final class ExpectedData {
       verifyContains(response, answer.get("has"), person(answer) + " " + path(answer) + " ");
       String text = response.toString();
       for (String phrase : texts(answer.path("says"))) {
-        softly.assertThat(text).as(path(answer)).contains(phrase);
+        softly.assertThat(text).as(path(answer)).contains(compact(phrase));
       }
       for (String phrase : texts(answer.path("never says"))) {
-        softly.assertThat(text).as(path(answer)).doesNotContain(phrase);
+        softly.assertThat(text).as(path(answer)).doesNotContain(compact(phrase));
       }
     }
+  }
+
+  /** A phrase may quote a field with a space after its colon, which the response does not have. */
+  private static String compact(String phrase) {
+    return phrase.replace("\": ", "\":");
+  }
+
+  /** The sample of 1.1.0 gives a list of objects only as far as the last one that it checks. */
+  private boolean givesOnlyTheStart(JsonNode list) {
+    return release == Release.JANUARY_1 && list.path(0).isObject();
   }
 
   /** An object may have gained fields. A list has the same items in the same order. */
@@ -130,7 +142,7 @@ final class ExpectedData {
       softly
           .assertThat(actual.size() - (added ? 1 : 0))
           .as("size of " + at)
-          .isEqualTo(wanted.size());
+          .isBetween(wanted.size(), givesOnlyTheStart(wanted) ? Integer.MAX_VALUE : wanted.size());
       for (int index = 0; index < wanted.size(); index++) {
         verifyContains(actual.path(index), wanted.get(index), at + "/" + index);
       }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.candour.api.common.json.ApiVersionFallbacks;
@@ -90,8 +91,17 @@ final class Version1Requests {
 
   private void importsAPublishedReview() throws IOException, InterruptedException {
     String path = MK + "/history/import/reviews";
-    byte[] file = "Ref,Referred,Status\nOLD 77,15/1/2024,Published".getBytes(UTF_8);
-    Map<String, ?> save = Map.of("file", Base64.getEncoder().encodeToString(file), "save", true);
+    byte[] file = "Ref,Type,Referred,Status\nOLD 77,Rapid,15/1/2024,Published".getBytes(UTF_8);
+    Map<String, String> type =
+        Map.of("column", "type", "text", "Rapid", "value", "child-rapid-review");
+    Map<String, ?> save =
+        Map.of(
+            "file",
+            Base64.getEncoder().encodeToString(file),
+            "values",
+            List.of(type),
+            "save",
+            true);
     JsonNode next =
         ReleasedService.json(service.send(UNIT, path, save, ApiVersionFallbacks.HEADER, NEXT));
     softly.assertThat(next.path("leftOut").toString()).contains("Published");
