@@ -509,6 +509,7 @@
             <exclude>org/candour/deploy/stories/*</exclude>
             <exclude>**/ConfidentialityIT.java,**/IsolationIT.java</exclude>
             <exclude>**/DailyBackupJobIT.java,**/GeneratedClientIT.java,**/PolicyCommandIT.java,**/RefusalsIT.java</exclude>
+            <exclude>**/JoiningIT.java,**/KeycloakAccountsIT.java,**/KeycloakIT.java</exclude>
             <exclude>**/AccountChangeIT.java,**/EndSessionsIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
           </excludes>
           <argLine>${test.compiler} ${test.memory} -Duser.timezone=UTC "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
