@@ -104,7 +104,7 @@ final class Version1Requests {
             true);
     JsonNode next =
         ReleasedService.json(service.send(UNIT, path, save, ApiVersionFallbacks.HEADER, NEXT));
-    softly.assertThat(next.path("leftOut").toString()).contains("Published");
+    softly.assertThat(next.path("saved").asBoolean(true)).as(next.toString()).isFalse();
     JsonNode own = service.post(UNIT, path, save);
     softly.assertThat(own.path("saved").asBoolean()).as(own.toString()).isTrue();
   }
