@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.request.ExpiringCache;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.AccessLogRowFixture;
@@ -46,7 +47,7 @@ public record TestStore(
     CloseableStore store,
     PartnershipId here,
     PartnershipId there,
-    Map<Framework, ReferenceDataCache> caches) {
+    Map<Framework, ExpiringCache> caches) {
   private static final AtomicLong IDS = new AtomicLong();
   public static final Instant NOW = Instant.parse("2026-01-14T09:15:00.123456Z");
   public static final PersonId SAM = new PersonId("sam");
@@ -101,7 +102,12 @@ public record TestStore(
    */
   public ReferenceDataCache cache(Framework framework) {
     return caches.computeIfAbsent(
-        framework, policy -> new ReferenceDataCache(new StubPolicyTextService(policy)));
+        framework, policy -> new ExpiringCache(new StubPolicyTextService(policy)));
+  }
+
+  private void expireCaches() {
+    caches.values().forEach(ExpiringCache::expire);
+    caches.clear();
   }
 
   public void run(Consumer<Store.Tx> work) {
@@ -113,7 +119,7 @@ public record TestStore(
   }
 
   public <T> T get(Store.Work<T> work) {
-    caches.clear();
+    expireCaches();
     return store.inTransaction(work);
   }
 
@@ -204,7 +210,7 @@ public record TestStore(
 
   /** Sets when agency-wide access to the partnership's cases ended, as a migration does. */
   public void endAgencyWideAccess(Instant end) {
-    caches.clear();
+    expireCaches();
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
           .update(
@@ -259,7 +265,7 @@ public record TestStore(
 
   /** Runs SQL directly, in a transaction of its own. */
   public <T> T withSql(Function<Sql, T> work) {
-    caches.clear();
+    expireCaches();
     return store.withSql(work);
   }
 }
