@@ -109,10 +109,8 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.27.0</google-java-format.version>
-    <!-- a commit limits the formatter to the files that differ from it -->
-    <format.since>NONE</format.since>
-    <!-- Error Prone and NullAway pass over the files whose paths match this regular expression -->
-    <errorprone.unchecked>NONE</errorprone.unchecked>
+    <!-- Error Prone and NullAway check only the files whose paths match this regular expression -->
+    <errorprone.files>.*</errorprone.files>
     <!-- These checks only concern libraries that the project does not use, yet each visits all the code: Android, AutoValue,
          Dagger, Flogger, Guava, Guice, Joda-Time, JUnit 3 and 4, Mockito, Protocol Buffers, RxJava, SWIG, Truth, and the compiler's
          and Error Prone's own APIs and annotations. When you add such a library, take its checks off this list. -->
@@ -610,7 +608,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -XepExcludedPaths:${errorprone.unchecked} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -XepExcludedPaths:(?!${errorprone.files}).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -635,7 +633,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -XepExcludedPaths:${errorprone.unchecked} -Xep:NullAway:OFF</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -XepExcludedPaths:(?!${errorprone.files}).* -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -742,7 +740,6 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>2.44.5</version>
         <configuration>
-          <ratchetFrom>${format.since}</ratchetFrom>
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
