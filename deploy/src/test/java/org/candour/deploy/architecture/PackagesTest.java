@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +24,21 @@ class PackagesTest {
 
   @Test
   void there_are_no_package_cycles() {
-    slices().matching("org.candour.(**)").should().beFreeOfCycles().check(ALL);
+    slices().assignedFrom(new ByPackage()).should().beFreeOfCycles().check(ALL);
+  }
+
+  /** Unlike {@code matching}, this does not compile a pattern again for each dependency. */
+  private static final class ByPackage implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      String name = type.getPackageName();
+      return name.startsWith("org.candour.") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "packages";
+    }
   }
 
   @Test
