@@ -35,7 +35,6 @@ final class EditorWalk {
   private final Map<String, Integer> used;
   private final Map<String, List<String>> links = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();
-  private Pattern focus = Pattern.compile("");
   private int savesWithErrors;
   private int saves;
 
@@ -56,11 +55,6 @@ final class EditorWalk {
     this.random = new Random(seed);
     this.filler = new RandomFormFiller(random);
     this.used = used;
-  }
-
-  /** Follows only the links that mention this review type. */
-  void keepTo(String review) {
-    focus = Pattern.compile(Pattern.quote(review));
   }
 
   /** Takes about this many steps from the given page, and returns what went wrong. */
@@ -126,7 +120,7 @@ final class EditorWalk {
     Document page = Jsoup.parse(response.body(), "http://service" + url);
     for (Element link : page.select("main a[href]")) {
       String target = local(link.absUrl("href"));
-      if (isInEditor(target) && focus.matcher(target).find()) {
+      if (isInEditor(target)) {
         List<String> urls = links.computeIfAbsent(kind(target), unused -> new ArrayList<>());
         if (!urls.contains(target)) {
           urls.add(target);

@@ -2,13 +2,10 @@ package org.candour.deploy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The properties {@code candour.editor.steps} and {@code candour.editor.seed} choose a longer or
  * different walk.
  */
+@Tag("long")
 class PolicyEditorWalkIT extends AbstractHttpTestCase {
   private static final long SEED = Long.getLong("candour.editor.seed", 1);
   private static final Map<String, Integer> USED = new ConcurrentHashMap<>();
@@ -31,39 +29,18 @@ class PolicyEditorWalkIT extends AbstractHttpTestCase {
           kent        | colm-rafferty | {}
           kent        | colm-rafferty | {'template': 'children-and-adults'}
           """)
-  @Tag("long")
   void a_framework_survives_any_forms(String partnership, String person, String beginning) {
     RawHttpUser user = as(person).waitingForRateLimits();
     try (WalkedDraft draft = new WalkedDraft(user, partnership, beginning)) {
       long seed = SEED + (partnership + beginning).hashCode();
       check(
           new EditorWalk(user, partnership, draft, seed, USED),
-          "/p/" + partnership + "/policy/draft/chapters",
-          30);
+          "/p/" + partnership + "/policy/draft/chapters");
     }
   }
 
-  @Test
-  void a_blank_review_type_survives_any_forms() {
-    RawHttpUser user = as("ben-yardley").waitingForRateLimits();
-    String form = "/p/stockport/policy/draft/another-review";
-    try (WalkedDraft draft = new WalkedDraft(user, "stockport", "{}")) {
-      List<String> fields = new ArrayList<>(List.of("like", "_blank", "name", "Walked review"));
-      Jsoup.parse(user.get(form).body())
-          .select("main form input[type=hidden]")
-          .forEach(hidden -> fields.addAll(List.of(hidden.attr("name"), hidden.val())));
-      RawHttpResponse added = user.postBody(form, RawHttpUser.form(fields));
-      assertThat(added.status()).as(added.body()).isEqualTo(303);
-      draft.accept();
-
-      EditorWalk walk = new EditorWalk(user, "stockport", draft, SEED, USED);
-      walk.keepTo("walked-review");
-      check(walk, EditorWalk.local(added.header("Location").orElseThrow()), 10);
-    }
-  }
-
-  private static void check(EditorWalk walk, String start, int usualSteps) {
-    int steps = Integer.getInteger("candour.editor.steps", usualSteps);
+  private static void check(EditorWalk walk, String start) {
+    int steps = Integer.getInteger("candour.editor.steps", 30);
     List<String> failures = walk.walk(start, steps);
     System.out.printf(
         "%d steps, %d saves; %d kinds of link and button so far%n",

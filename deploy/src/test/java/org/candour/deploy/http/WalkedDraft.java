@@ -70,11 +70,6 @@ final class WalkedDraft implements AutoCloseable {
     return newestRevision() != revision();
   }
 
-  /** Takes the draft as it is now as the state that the next undo must restore. */
-  void accept() {
-    known = parse(user.api("GET", drafts + "/" + id, ""));
-  }
-
   /** Undoes everything since the last known revision, and returns whether that restored it. */
   boolean undoRestores() {
     JsonNode before = known;
