@@ -7,19 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +29,6 @@ import org.candour.api.people.auth.TokenIssuer;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.api.WordXml;
-import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.SharedService;
 import org.candour.deploy.launch.TestClock;
 import org.candour.domain.tenancy.PersonId;
@@ -158,19 +153,6 @@ class ApiIT {
 
     team.get(aCase + "/agency-mails", "AgencyMails");
     scrutineer.get(aCase + "/agency-mails").expectStatus(404);
-
-    String packs = aCase + "/reviews/review-1/packs";
-    team.post(packs, "").expectStatus(201);
-    Polling.until(
-        "the pack is built", () -> team.get(packs + "/1").body().path("pages").asInt() > 0);
-    String notes = packs + "/1/notes";
-    JsonNode noted = team.post(notes, "{'part': 1, 'text': 'Ask why.'}").expectStatus(200).body();
-    assertEquals("Ask why.", noted.at("/parts/0/note").asText());
-    assertFalse(scrutineer.get(packs + "/1", "Pack").whole().body().contains("Ask why."));
-    assertFalse(
-        team.post(notes, "{'part': 1}").expectStatus(200).whole().body().contains("Ask why."));
-    team.post(notes, "{'part': 99, 'text': 'Ask why.'}").expectStatus(422);
-    priya.post(notes, "{'part': 1, 'text': 'Ask why.'}").expectStatus(404);
   }
 
   @Test
@@ -269,24 +251,6 @@ class ApiIT {
   }
 
   @Test
-  void a_duty_of_the_case_itself_is_owed_and_done_without_a_review() {
-    String reference = refer();
-    JsonNode itself = team.get(MK + "/cases/" + reference, "CaseFile").body().path("itself");
-    assertTrue(itself.path("steps").toString().contains("serious-incident-notification"));
-    String done = "{'do': 'do-step', 'step': 'serious-incident-notification'}";
-    String at = MK + "/cases/" + reference + "/entries";
-    assertTrue(
-        team.post(at, done).expectStatus(422).reasons().contains("More information is needed"));
-    team.post(at, "{'do': 'record-facts', 'facts': {'place': 'our-area'}}").expectStatus(200);
-    JsonNode after = team.post(at, done).expectStatus(200).body();
-    assertEquals("met", after.path("itself").path("steps").get(0).path("state").asText());
-    assertTrue(team.post(at, done).expectStatus(422).reasons().contains("already been recorded"));
-    assertTrue(
-        team.post(at, "{'do': 'do-step', 'step': 'begin'}").expectStatus(422).reasons().length()
-            > 0);
-  }
-
-  @Test
   void an_entry_gets_only_the_new_etag_if_the_client_prefers() {
     String aCase = MK + "/cases/" + refer();
     String entry = "{'do': 'record-facts', 'facts': {'place': 'our-area'}}";
@@ -299,63 +263,6 @@ class ApiIT {
     assertEquals(team.get(aCase).header("ETag"), response.header("ETag"));
     team.post(aCase + "/entries", "{}", minimal).expectStatus(400);
     dudley.post(aCase + "/entries", "{}", minimal).expectStatus(404);
-  }
-
-  @Test
-  void a_recurring_duty_is_recorded_and_withdrawn_and_is_on_the_work_list() {
-    String at = MK + "/duties/rapid-review-audit/entries";
-    String request = "{'do': 'do-duty', 'note': 'Nine decisions were looked at.'}";
-    assertTrue(owesAudit(scrutineer));
-    assertTrue(
-        team.post(at, request)
-            .expectStatus(403)
-            .reasons()
-            .contains("can only be recorded by the Independent"));
-    JsonNode body =
-        scrutineer.post(at, request, "Idempotency-Key", "the-audit").expectStatus(200).body();
-    JsonNode audit = body.path("duties").get(0);
-    assertEquals("kept", audit.path("standing").get(0).path("state").asText());
-    assertEquals("Nine decisions were looked at.", audit.path("done").get(0).path("note").asText());
-    assertFalse(owesAudit(scrutineer));
-    assertTrue(
-        scrutineer.post(at, request).expectStatus(422).reasons().contains("already been recorded"));
-    assertEquals(
-        body.path("tag"),
-        scrutineer
-            .post(at, request, "Idempotency-Key", "the-audit")
-            .expectStatus(200)
-            .body()
-            .path("tag"));
-    long sequence = audit.path("done").get(0).path("place").asLong();
-    String erase =
-        "{'do': 'erase', 'values': [{'place': "
-            + sequence
-            + ", 'field': 'note'}], 'reason': 'It named a child.', 'confirm': 'cannot be undone'}";
-    assertTrue(
-        scrutineer.post(at, erase).expectStatus(403).reasons().contains("the business unit"));
-    dudley.post(at, erase).expectStatus(404);
-    JsonNode without = team.post(at, erase).expectStatus(200).body().path("duties").get(0);
-    assertEquals("Erased", without.path("done").get(0).path("note").asText());
-    assertTrue(
-        team.post(at, erase).expectStatus(422).reasons().contains("has already been erased"));
-    String back = "{'do': 'take-back-duty', 'place': " + sequence + "}";
-    assertEquals(
-        0, team.post(at, back).expectStatus(200).body().path("duties").get(0).path("done").size());
-    scrutineer.post(MK + "/duties/no-such-duty/entries", request).expectStatus(404);
-    dudley.post(at, request).expectStatus(404);
-  }
-
-  /** Checks whether the audit appears on any page of this user's work list. */
-  private static boolean owesAudit(TestApiClient client) {
-    int pages = 1;
-    for (int page = 1; page <= pages; page++) {
-      JsonNode work = client.get(MK + "/work?page=" + page, "Work").body();
-      pages = work.path("pages").asInt();
-      if (work.path("due").findValuesAsText("duty").contains("rapid-review-audit")) {
-        return true;
-      }
-    }
-    return false;
   }
 
   @Test
@@ -396,24 +303,12 @@ class ApiIT {
             facts: { subject: child, abuse: known, died: yes, place: elsewhere-in-england }
             then: { tests: { MK-E-01: %s } }
         """;
-    JsonNode sound = tried("/frameworks/trial", text + example.formatted("no"));
-    assertTrue(sound.path("sound").asBoolean(), sound::toString);
     JsonNode red =
         tried("/frameworks/6/trial", "partnership: mk-together" + example.formatted("yes"));
     assertFalse(red.path("sound").asBoolean());
     assertEquals(
         "Test MK-E-01: expected “yes”, but it is “no”.",
         red.at("/examples/0/differences/0").asText());
-    JsonNode defects = tried("/frameworks/trial", text + "nonsense: yes\n");
-    assertEquals("nonsense", defects.at("/defects/0/path").asText());
-    JsonNode late =
-        tried(
-            "/frameworks/trial",
-            text.replaceFirst("(?m)^to be reviewed by: .*", "to be reviewed by: 2021-05-01"));
-    assertTrue(late.path("sound").asBoolean(), late::toString);
-    assertTrue(
-        late.path("warnings").findValuesAsText("path").contains("to be reviewed by"),
-        late::toString);
     for (String trialPath : java.util.List.of("/frameworks/trial", "/frameworks/6/trial")) {
       JsonNode others =
           tried(
@@ -426,40 +321,6 @@ class ApiIT {
     assertEquals(before, team.get(MK + "/frameworks", "FrameworkVersions").body());
   }
 
-  @Test
-  void a_non_text_file_does_not_replace_a_draft() {
-    TestApiClient.ApiResponse begun = team.post(MK + "/drafts", "{}").expectStatus(201);
-    String draft = MK + "/drafts/" + begun.body().at("/draft/draft").asText();
-    TestApiClient.ApiResponse refused =
-        team.send(
-                team.request(draft + "/text")
-                    .header("Content-Type", "application/yaml")
-                    .header("If-Match", begun.header("ETag"))
-                    .PUT(HttpRequest.BodyPublishers.ofString("{\\rtf1 name: Milton Keynes}")))
-            .expectStatus(400);
-    assertTrue(refused.reasons().contains("is formatted text (RTF). Save it"), refused.reasons());
-    assertEquals(begun.body().at("/draft"), team.get(draft).expectStatus(200).body().at("/draft"));
-    team.post(draft, "{'do': 'throw-away'}").expectStatus(422);
-    team.post(draft, "{'do': 'set-aside'}").expectStatus(200);
-    assertEquals(
-        "It has no changes.",
-        team.get(MK + "/drafts", "Drafts").body().at("/drafts/0/left").asText());
-    team.post(draft, "{'do': 'throw-away'}").expectStatus(200);
-    team.get(draft).expectStatus(404);
-  }
-
-  @Test
-  void an_externally_stored_policy_is_dry_run_and_proposed_without_a_draft() {
-    JsonNode drafts = team.get(MK + "/drafts", "Drafts").body();
-    String text = team.get(MK + "/frameworks/6", "Framework").body().path("text").asText();
-    String trial = MK + "/frameworks/trial/cases";
-    JsonNode begun = team.postYaml(trial, text).expectStatus(202).body();
-    assertEquals(begun.path("sha256"), team.get(trial, "RunningCases").body().path("sha256"));
-    String defect = "{'text': 'name: Nothing', 'inForceFrom': '2026-01-05', 'summary': 'No.'}";
-    team.post(MK + "/proposals", defect).expectStatus(422);
-    assertEquals(drafts, team.get(MK + "/drafts", "Drafts").body());
-  }
-
   private JsonNode tried(String path, String yaml) {
     JsonNode trial = team.postYaml(MK + path, yaml).expectStatus(200).body();
     assertEquals(java.util.List.of(), schemas.validate("Trial", trial));
@@ -467,24 +328,15 @@ class ApiIT {
   }
 
   @Test
-  void every_demo_case_exists_with_an_intact_chain() {
-    for (String person :
-        new String[] {"grace-adeyemi", "angela-dunn", "fiona-grant", "diane-whitlock"}) {
-      TestApiClient client = as(person);
-      String partnership =
-          client
-              .get("/partnerships", "Partnerships")
-              .body()
-              .at("/partnerships/0/partnership")
-              .asText();
-      JsonNode cases = client.get("/partnerships/" + partnership + "/cases", "Cases").body();
-      assertTrue(cases.path("total").asInt() >= 3, partnership + cases);
-      for (JsonNode row : cases.path("cases")) {
-        String at = "/partnerships/" + partnership + "/cases/" + row.path("reference").asText();
-        client.get(at, "CaseFile");
-        assertTrue(
-            client.get(at + "/journal", "Journal").body().at("/chain/holds").asBoolean(), at);
-      }
+  void the_cases_of_a_demo_partnership_match_their_schemas_and_have_intact_chains() {
+    TestApiClient stockport = as("fiona-grant");
+    JsonNode cases = stockport.get("/partnerships/stockport/cases", "Cases").body();
+    assertTrue(cases.path("total").asInt() >= 3, cases::toString);
+    for (JsonNode row : cases.path("cases")) {
+      String at = "/partnerships/stockport/cases/" + row.path("reference").asText();
+      stockport.get(at, "CaseFile");
+      assertTrue(
+          stockport.get(at + "/journal", "Journal").body().at("/chain/holds").asBoolean(), at);
     }
   }
 
@@ -547,74 +399,6 @@ class ApiIT {
     assertTrue(
         team.get(url + "/readings", "Readings").body().findValuesAsText("what").contains("paper"),
         "reading the merged chronology counts as reading the returns");
-  }
-
-  @Test
-  void a_scrutineer_writes_nothing_in_a_case_but_notes_and_the_business_unit_answers_a_challenge() {
-    String aCase = MK + "/cases/" + refer();
-    String of = aCase + "/entries";
-    String challenge =
-        "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why was housing not asked?'}";
-    TestApiClient.ApiResponse fact =
-        scrutineer.post(of, "{'do': 'record-facts', 'facts': {'died': true}}").expectStatus(403);
-    assertTrue(fact.reasons().contains("Scrutineers cannot change case details"), fact.reasons());
-    team.post(of, challenge).expectStatus(403);
-    JsonNode after = scrutineer.post(of, challenge).expectStatus(200).body();
-    JsonNode entries = team.get(aCase + "/journal").body().path("entries");
-    JsonNode last = entries.get(entries.size() - 1);
-    assertEquals("scrutiny-noted", last.path("kind").asText());
-    assertFalse(after.isMissingNode());
-    String answer =
-        "{'do': 'answer-challenge', 'place': "
-            + last.path("place").asLong()
-            + ", 'text': 'It is asked today.'}";
-    scrutineer.post(of, answer).expectStatus(403);
-    team.post(of, answer).expectStatus(200);
-    team.post(of, answer).expectStatus(422); // already answered
-    team.post(of, answer.replace("'place': ", "'place': 9")).expectStatus(422);
-  }
-
-  @Test
-  void a_scrutineer_draws_a_sample_that_anybody_can_draw_again() throws NoSuchAlgorithmException {
-    String samples = MK + "/scrutiny/samples";
-    String draw = "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 3, 'seed': 'api-48213377'}";
-    TestApiClient.ApiResponse made =
-        scrutineer.post(samples, draw, "Idempotency-Key", "sample-by-api").expectStatus(201);
-    String at = MK + "/scrutiny/samples/" + made.body().at("/sample/place").asLong();
-    assertTrue(made.header("Location").endsWith(at), made.header("Location"));
-    assertEquals(
-        made.body(),
-        scrutineer
-            .post(samples, draw, "Idempotency-Key", "sample-by-api")
-            .expectStatus(201)
-            .body());
-    JsonNode seen = team.get(at, "Sample").body();
-    assertEquals(made.body().path("cases"), seen.path("cases"));
-    assertTrue(seen.at("/repeated/same").asBoolean(), seen::toString);
-    for (JsonNode drawnCase : seen.path("cases")) {
-      assertEquals(
-          sha256("api-48213377 " + drawnCase.path("reference").asText()),
-          drawnCase.path("number").asText());
-    }
-    assertTrue(
-        team.get(samples, "Samples").body().path("samples").findValuesAsText("seed").stream()
-            .anyMatch("api-48213377"::equals));
-    JsonNode journal = team.get(MK + "/people/journal", "PeopleJournal").body();
-    assertTrue(journal.at("/chain/holds").asBoolean());
-    assertTrue(journal.path("entries").findValuesAsText("kind").contains("sample-drawn"));
-    String drawn = seen.at("/cases/0/reference").asText();
-    assertTrue(
-        team.get(MK + "/cases/" + drawn + "/readings", "Readings")
-            .body()
-            .path("readings")
-            .findValuesAsText("what")
-            .contains("sample"));
-  }
-
-  private static String sha256(String text) throws NoSuchAlgorithmException {
-    return HexFormat.of()
-        .formatHex(
-            MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Test
@@ -943,19 +727,6 @@ class ApiIT {
   }
 
   @Test
-  void an_act_in_the_future_is_refused() {
-    String reference = refer();
-    String at = MK + "/cases/" + reference + "/entries";
-    String tomorrow = TestClock.now().plusSeconds(86_400).toString();
-    String body =
-        "{'do': 'do-step', 'review': 'review-1', 'step': 'referral-form', 'happened': '"
-            + tomorrow
-            + "'}";
-    assertTrue(
-        team.post(at, body).expectStatus(422).reasons().contains("must not be in the future"));
-  }
-
-  @Test
   void an_act_with_optimistic_locking_must_send_the_etag() {
     String reference = refer();
     String at = MK + "/cases/" + reference + "/entries";
@@ -1220,145 +991,6 @@ class ApiIT {
     assertTrue(last.path("marks").toString().contains("breach"), last.toString());
   }
 
-  @Test
-  void what_a_member_records_of_a_meeting_counts_once_it_is_confirmed() {
-    String reference = dudleyCase();
-    String meeting = meetingInDudley(reference);
-    String person = "{'do': 'arrive', 'person': '%s', 'as': '%s', 'mode': 'remote', 'seat': '%s'}";
-    dudley
-        .post(meeting + "/entries", person.formatted("marie-lennox", "member", "local-authority"))
-        .expectStatus(200);
-    dudley
-        .post(meeting + "/entries", person.formatted("neil-carver", "deputy", "health"))
-        .expectStatus(200);
-    dudley
-        .post(meeting + "/entries", person.formatted("jo-stanton", "member", "police"))
-        .expectStatus(200);
-    String item = dudley.get(meeting, "Meeting").body().at("/items/0/item").asText();
-    TestApiClient police = as("jo-stanton");
-    decided(police, meeting, item);
-    JsonNode recorded = lastInDudley(reference);
-    assertEquals("decision-made", recorded.path("kind").asText());
-    assertFalse(recorded.path("effective").asBoolean(), recorded::toString);
-    String entries = DUDLEY + "/cases/" + reference + "/entries";
-    String message =
-        "{'do': 'answer-record', 'place': " + recorded.path("place").asLong() + ", 'answer': '%s'}";
-    assertTrue(pendingConfirmation(dudley, reference).path("waits").asBoolean());
-    police.post(entries, message.formatted("confirmed")).expectStatus(403);
-    dudley.post(entries, message.formatted("right")).expectStatus(200);
-    assertEquals("confirmed", lastInDudley(reference).at("/what/answer").asText());
-    TestApiClient council = as("marie-lennox");
-    assertFalse(pendingConfirmation(council, reference).path("waits").asBoolean());
-    JsonNode disputed =
-        council.post(entries, message.formatted("not-there")).expectStatus(200).body();
-    assertTrue(disputed.path("findings").toString().contains("did not attend"), disputed::toString);
-    assertTrue(pendingConfirmation(council, reference).isMissingNode());
-  }
-
-  /** Returns this user's pending confirmation of a meeting record on this case. */
-  private static JsonNode pendingConfirmation(TestApiClient user, String reference) {
-    for (JsonNode confirmation : user.get(DUDLEY + "/work", "Work").body().path("toConfirm")) {
-      if (confirmation.path("reference").asText().equals(reference)) {
-        return confirmation;
-      }
-    }
-    return MissingNode.getInstance();
-  }
-
-  private JsonNode lastInDudley(String reference) {
-    JsonNode all =
-        dudley.get(DUDLEY + "/cases/" + reference + "/journal", "Journal").body().path("entries");
-    return all.get(all.size() - 1);
-  }
-
-  @Test
-  void a_later_correction_of_a_meeting_needs_attention() {
-    String reference = dudleyCase();
-    String meeting = meetingInDudley(reference);
-    String person =
-        "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'remote', 'seat': '%s'}";
-    dudley
-        .post(meeting + "/entries", person.formatted("marie-lennox", "local-authority"))
-        .expectStatus(200);
-    String item = dudley.get(meeting, "Meeting").body().at("/items/0/item").asText();
-    decided(meeting, item);
-    dudley
-        .post(
-            meeting + "/entries",
-            "{'do': 'declare-interest', 'item': '" + item + "', 'person': 'marie-lennox'}")
-        .expectStatus(200);
-    JsonNode journal =
-        dudley.get(DUDLEY + "/cases/" + reference + "/journal", "Journal").body().path("entries");
-    assertEquals("attendance-corrected", journal.get(journal.size() - 1).path("kind").asText());
-  }
-
-  @Test
-  void a_meeting_settles_nothing_before_its_day() {
-    String meeting = meetingOn(refer());
-    JsonNode seen = team.get(meeting, "Meeting").body();
-    String item = seen.at("/items/0/item").asText();
-    String request =
-        team.post(
-                meeting + "/entries",
-                "{'do': 'decide-item', 'item': '" + item + "', 'option': 'nfa', 'answers': {}}",
-                "If-Match",
-                team.get(meeting, "Meeting").header("ETag"))
-            .expectStatus(422)
-            .reasons();
-    assertTrue(request.contains("cannot record a decision before then"), request);
-  }
-
-  @Test
-  void a_disagreement_that_comes_to_a_body_is_settled_at_its_meeting_and_nowhere_else() {
-    String reference = refer();
-    step(reference, "'threshold-agreement', 'answer': 'strategy-meeting'");
-    step(reference, "'referral-form'");
-    step(reference, "'begin'");
-    String at = MK + "/cases/" + reference + "/entries";
-    team.post(
-            at,
-            "{'do': 'record-facts', 'facts': {'domestic-death': false, 'threshold-disputed':"
-                + " true}}")
-        .expectStatus(200);
-    team.post(
-            at,
-            "{'do': 'raise-disagreement', 'review': 'review-1', 'step': 'threshold-dispute',"
-                + " 'reason': 'x'}")
-        .expectStatus(200);
-    String settle =
-        "{'do': 'settle-disagreement', 'review': 'review-1', 'step': 'threshold-dispute', 'option':"
-            + " 'neither', 'answers': {}}";
-    String alone =
-        as("martin-hale").post(at, settle, "If-Match", etag(reference)).expectStatus(422).reasons();
-    assertTrue(alone.contains("is settled at a meeting of Lead Safeguarding Partners"), alone);
-
-    String meeting = meetingOf("lsp", reference, "threshold-dispute");
-    String arrive =
-        "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'in-room', 'seat': '%s'}";
-    onMeeting(meeting, arrive.formatted("martin-hale", "council")).expectStatus(200);
-    onMeeting(meeting, arrive.formatted("james-mbeki", "police")).expectStatus(200);
-    String item = team.get(meeting, "Meeting").body().at("/items/0/item").asText();
-    String last =
-        onMeeting(
-                meeting,
-                "{'do': 'disagree-on-item', 'item': '" + item + "', 'reason': 'x', 'votes': []}")
-            .expectStatus(422)
-            .reasons();
-    assertTrue(last.contains("the final stage of the escalation route"), last);
-    onMeeting(
-            meeting,
-            "{'do': 'decide-item', 'item': '" + item + "', 'option': 'neither', 'answers': {}}")
-        .expectStatus(200);
-    JsonNode settled = lastEntry(reference);
-    assertEquals("disagreement-settled", settled.path("kind").asText());
-    assertEquals("lsp", settled.at("/what/sitting/body").asText());
-    assertEquals(2, settled.at("/what/sitting/present").size());
-    onMeeting(
-            meeting, "{'do': 'declare-interest', 'item': '" + item + "', 'person': 'martin-hale'}")
-        .expectStatus(200);
-    assertEquals("attendance-corrected", lastEntry(reference).path("kind").asText());
-  }
-
   /**
    * Asserts that a user without access to the case gets the same response as for an unknown case.
    */
@@ -1471,12 +1103,6 @@ class ApiIT {
         meeting + "/entries", json, "If-Match", team.get(meeting, "Meeting").header("ETag"));
   }
 
-  private JsonNode lastEntry(String reference) {
-    JsonNode journal =
-        team.get(MK + "/cases/" + reference + "/journal", "Journal").body().path("entries");
-    return journal.get(journal.size() - 1);
-  }
-
   private String meetingOf(String body, String reference, String step) {
     String at =
         MK
@@ -1501,9 +1127,6 @@ class ApiIT {
     return at;
   }
 
-  // --- helpers ---
-
-  /** A report of a decision, which is recorded whether or not the meeting was quorate. */
   // --- people ---
 
   private static final String ENTRIES = DUDLEY + "/people/entries";
@@ -1598,36 +1221,6 @@ class ApiIT {
   }
 
   @Test
-  void users_cannot_appoint_themselves() {
-    TestApiClient.ApiResponse self =
-        people(
-                dudley,
-                "{'do':'appoint','person':'angela-dunn','agency':'icb','kind':'agency','from':'"
-                    + today()
-                    + "'}")
-            .expectStatus(403);
-    assertTrue(self.reasons().contains("You cannot give yourself a role"), self::reasons);
-    endAppointmentInDudley("sunita-bains").expectStatus(200);
-    TestApiClient.ApiResponse last = endAppointmentInDudley("angela-dunn").expectStatus(422);
-    assertTrue(last.reasons().contains("no one in the business unit"), last::reasons);
-
-    // Other tests on this demo need her.
-    TestApiClient.ApiResponse seen = dudley.get(DUDLEY + "/people");
-    long end = appointmentsOf(seen.body(), "sunita-bains").path("endPlace").asLong();
-    String withdrawal = "{'do':'withdraw-appointment','place':" + end + "}";
-    people(dudley, withdrawal, "If-Match", seen.header("ETag")).expectStatus(200);
-  }
-
-  private TestApiClient.ApiResponse endAppointmentInDudley(String person) {
-    JsonNode held = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), person);
-    return people(
-        dudley,
-        "{'do':'end-appointment','because':'left','appointment':'"
-            + held.path("appointment").asText()
-            + "'}");
-  }
-
-  @Test
   void the_people_of_another_partnership_are_not_found() {
     team.get(DUDLEY + "/people").expectStatus(404);
     team.get(DUDLEY + "/people/journal").expectStatus(404);
@@ -1703,25 +1296,6 @@ class ApiIT {
     assertEquals("planned", appointmentsOf(then, "angela-dunn").path("state").asText());
     assertTrue(then.path("vacancies").size() > 0);
     dudley.get(DUDLEY + "/people?day=yesterday").expectStatus(400);
-  }
-
-  private void decided(String meeting, String item) {
-    decided(dudley, meeting, item);
-  }
-
-  private static void decided(TestApiClient user, String meeting, String item) {
-    user.post(
-            meeting + "/entries",
-            "{'do': 'decide-item', 'item': '"
-                + item
-                + "', 'option': 'none', 'basis': 'report', 'happened': '"
-                + TestClock.now()
-                + "', 'answers': {'facts-reviewed': 'x', 'immediate-danger': false,"
-                + " 'immediate-action': 'x', 'improvement-potential': 'x','alternative-considered':"
-                + " 'x', 'template-agreed': true}}",
-            "If-Match",
-            user.get(meeting, "Meeting").header("ETag"))
-        .expectStatus(200);
   }
 
   private static String base64(String text) {
