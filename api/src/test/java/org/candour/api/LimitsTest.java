@@ -127,8 +127,7 @@ class LimitsTest {
    */
   private static Map<String, Integer> parserLimits(RequestSchema form) {
     Map<String, Integer> limits = new TreeMap<>();
-    String much = "x".repeat(JsonRequest.MAX_NARRATIVE_LENGTH + 1);
-    for (ObjectNode sent : all(form.schema(), schema -> filled(schema, much, 1))) {
+    for (ObjectNode sent : all(form.schema(), schema -> filled(schema, tooLong(schema), 1))) {
       form.errors(sent)
           .forEach((field, fault) -> limit(fault).ifPresent(l -> limits.put(field, l)));
     }
@@ -138,6 +137,11 @@ class LimitsTest {
     }
     dates(form.schema()).keySet().forEach(limits::remove);
     return limits;
+  }
+
+  /** Returns one character more than is documented, which a parser with a higher limit accepts. */
+  private static String tooLong(JsonNode schema) {
+    return "x".repeat(resolveRef(schema).findPath("maxLength").asInt() + 1);
   }
 
   private static Optional<Integer> limit(Reason fault) {

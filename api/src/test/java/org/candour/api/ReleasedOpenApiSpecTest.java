@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,9 @@ class ReleasedOpenApiSpecTest {
   /** Keys that are documentation for people and mean nothing to API clients. */
   private static final Set<String> WORDS = Set.of("description", "summary", "example", "examples");
 
+  private static final Map<LocalDate, JsonNode> DOCUMENTS = new HashMap<>();
+  private static final Map<LocalDate, Set<String>> PARTS = new HashMap<>();
+
   private static final Set<String> TODAY = parts(OpenApiSpecFixture.read());
 
   private static final LocalDate LATEST = releases().max(LocalDate::compareTo).orElseThrow();
@@ -46,7 +50,7 @@ class ReleasedOpenApiSpecTest {
   @ParameterizedTest
   @MethodSource("releases")
   void has_no_path_method_parameter_field_or_code_that_is_missing_today(LocalDate release) {
-    assertThat(parts(document(release)).stream().filter(part -> !TODAY.contains(part))).isEmpty();
+    assertThat(parts(release).stream().filter(part -> !TODAY.contains(part))).isEmpty();
   }
 
   @ParameterizedTest
@@ -79,7 +83,7 @@ class ReleasedOpenApiSpecTest {
   @Test
   void gains_nothing_under_its_own_date() {
     Set<String> additions = new TreeSet<>(TODAY);
-    additions.removeAll(parts(document(LATEST)));
+    additions.removeAll(parts(LATEST));
 
     assertThat(ApiVersionFallbacks.TODAY.dates().tailSet(LATEST.plusDays(1)))
         .as(
@@ -161,7 +165,8 @@ class ReleasedOpenApiSpecTest {
   }
 
   private static JsonNode document(LocalDate release) {
-    return OpenApiSpecFixture.load("/released/openapi-" + release + ".yaml");
+    return DOCUMENTS.computeIfAbsent(
+        release, date -> OpenApiSpecFixture.load("/released/openapi-" + date + ".yaml"));
   }
 
   /** An older client never receives the codes of a request parameter, so those may grow freely. */
@@ -174,7 +179,7 @@ class ReleasedOpenApiSpecTest {
 
   /** The items added since a release to the lists of this name that the release already had. */
   private static Stream<String> added(LocalDate release, String list) {
-    Set<String> released = parts(document(release));
+    Set<String> released = parts(release);
     return TODAY.stream()
         .filter(part -> !released.contains(part) && part.contains(list))
         .filter(part -> released.contains(part.substring(0, part.indexOf(list))));
@@ -187,6 +192,10 @@ class ReleasedOpenApiSpecTest {
         addSchemas(document, document.at("/components/schemas").path(name), names);
       }
     }
+  }
+
+  private static Set<String> parts(LocalDate release) {
+    return PARTS.computeIfAbsent(release, date -> parts(document(date)));
   }
 
   /** Returns every path in the document and every value that matters to an API client. */

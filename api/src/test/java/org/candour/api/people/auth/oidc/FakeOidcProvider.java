@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  */
 final class FakeOidcProvider implements AutoCloseable {
   private static final RSAKey FIRST = newKey();
+  private static final RSAKey SECOND = newKey();
 
   private final HttpServer server;
   private final Map<String, Supplier<String>> answers = new ConcurrentHashMap<>();
@@ -115,7 +116,7 @@ final class FakeOidcProvider implements AutoCloseable {
   }
 
   void rotateKey() {
-    key = newKey();
+    key = SECOND;
   }
 
   void stopResponding() {
