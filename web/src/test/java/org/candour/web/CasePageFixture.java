@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -87,6 +88,7 @@ public final class CasePageFixture {
   private static final Instant THEN = Instant.parse("2026-03-02T09:00:00Z");
   private static final WorkingCalendar CALENDAR = BankHolidays.of("england-and-wales");
   private static final PersonId TEAM = new PersonId("team-member");
+  private static final Map<CasePageFixture, CasePageFixture> ADVANCED = new ConcurrentHashMap<>();
 
   public final Framework framework;
   public final ReviewType type;
@@ -238,11 +240,13 @@ public final class CasePageFixture {
 
   /** Returns {@link #all} after {@link #advance}. */
   public static Stream<CasePageFixture> allAdvanced() {
-    return Advanced.ALL.stream().map(CasePageFixture::new);
+    return Referred.ALL.stream()
+        .map(referred -> ADVANCED.computeIfAbsent(referred, key -> key.copy().advance()).copy());
   }
 
-  private static final class Advanced {
-    static final List<CasePageFixture> ALL = all().map(CasePageFixture::advance).toList();
+  /** Returns the same case without its meetings, for a test to change. */
+  public CasePageFixture copy() {
+    return new CasePageFixture(this);
   }
 
   /** Returns a sample of {@link #all}, for a test that holds for every review type. */
@@ -270,6 +274,22 @@ public final class CasePageFixture {
   public static Stream<CasePageFixture> matters() {
     return BundledFrameworks.all().values().stream()
         .flatMap(f -> f.matterTypes().stream().map(t -> of(f, t).orElseThrow()));
+  }
+
+  /** Returns one of {@link #matters} for each combination of an audit, a score and columns. */
+  public static Stream<CasePageFixture> kindsOfMatter() {
+    Set<List<Boolean>> seen = new HashSet<>();
+    return BundledFrameworks.all().values().stream()
+        .flatMap(
+            f ->
+                f.matterTypes().stream()
+                    .filter(t -> seen.add(kindOfMatter(t)))
+                    .map(t -> of(f, t).orElseThrow()));
+  }
+
+  private static List<Boolean> kindOfMatter(ReviewType type) {
+    var matter = type.matter().orElseThrow();
+    return List.of(type.audit().isPresent(), matter.score().isEmpty(), matter.columns().isEmpty());
   }
 
   @Override

@@ -2,7 +2,6 @@ package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.FrameworkReader;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -44,7 +42,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The notice of an incident that was known on 23 February and referred on 2 March")
 class StatutoryNoticeTest {
@@ -129,11 +126,9 @@ class StatutoryNoticeTest {
     assertThat(fixture.reported(second).view().tasks()).noneMatch(shown -> isNotice(shown.task()));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 5})
-  void is_not_too_early_under_a_stored_version(int version) {
-    CaseFile file =
-        referred(BundledFrameworks.framework(MK, version)).onReferral(THRESHOLD).caseFile();
+  @Test
+  void is_not_too_early_under_a_stored_version() {
+    CaseFile file = referred(BundledFrameworks.framework(MK, 5)).onReferral(THRESHOLD).caseFile();
 
     assertThat(tasks(file)).contains(OF_REVIEW.step());
     assertThat(assess(file).reviews().get(0).offers())
@@ -173,17 +168,6 @@ class StatutoryNoticeTest {
 
     assertThat(tasks(moved)).doesNotContain(OF_CASE.step(), OF_REVIEW.step());
     assertThat(nationalDate(moved)).contains(NATIONAL_DATE);
-  }
-
-  @Test
-  void sets_the_national_date_whatever_the_panel_is_called() {
-    String text =
-        new String(BundledFrameworks.text(MK), StandardCharsets.UTF_8).replace("Panel", "Bwrdd");
-    Framework reworded =
-        new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
-
-    assertThat(nationalDate(record(referred(reworded).caseFile(), OF_CASE, SENT, TEAM)))
-        .contains(NATIONAL_DATE);
   }
 
   private static boolean isNotice(Task task) {

@@ -45,6 +45,7 @@ class PolicyPageTest {
   private static final Pattern DEEP_LINK = Pattern.compile("\\?section=([^\"#]+#[^\"]+)\"");
   private static final Map<PartnershipId, Framework> FRAMEWORKS = BundledFrameworks.all();
   private static final Framework MK = FRAMEWORKS.get(new PartnershipId("mk-together"));
+  private static final Map<PartnershipId, PlainPolicy> PROSE = new HashMap<>();
   private static final Caller CALLER = CasePageFixture.all().findFirst().orElseThrow().caller();
 
   static Stream<Framework> frameworks() {
@@ -206,7 +207,7 @@ class PolicyPageTest {
   private static PolicyReader reader(Framework framework, String next, List<WarningView> warnings) {
     return new PolicyReader(
         CALLER,
-        PlainPolicy.of(framework),
+        PROSE.computeIfAbsent(framework.partnership(), id -> PlainPolicy.of(framework)),
         Optional.of(framework),
         URL,
         "",

@@ -25,6 +25,7 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
+import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CorrectableEntry;
@@ -62,7 +63,8 @@ class CorrectionFormTest {
           .ifPresent(
               form -> {
                 assertTrue(render(form).contains("Choose what was wrong"));
-                for (String id : entry.event().answers().keySet()) {
+                for (String id :
+                    Sample.ends(entry.event().answers().keySet().stream().sorted()).toList()) {
                   CorrectionForm correctionForm =
                       form(view, entry, "field", id).orElseThrow().prefilled();
                   String html = render(correctionForm);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A register")
 class RegisterPageTest {
   static Stream<CasePageFixture> matters() {
-    return CasePageFixture.matters();
+    return CasePageFixture.kindsOfMatter();
   }
 
   private static String render(String template, CasePageFixture fixture, Object view) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The pages of a matter")
 class MatterPageTest {
   static Stream<CasePageFixture> matters() {
-    return CasePageFixture.matters();
+    return CasePageFixture.kindsOfMatter();
   }
 
   private static MatterPage matter(CaseView view) {

@@ -248,10 +248,8 @@ class ReferralSectionsTest {
         .containsExactly("adult-rapid-review");
     assertThat(ReferralTopic.offered(List.of(fixture("case-referral").type)))
         .containsExactly(ReferralTopic.CHILD);
-    Stream.concat(
-            CasePageFixture.all().map(each -> each.framework),
-            new YamlPolicyTexts().templates().stream().map(PolicyTemplate::framework))
-        .filter(policy -> !policy.partnership().equals(BundledFrameworks.example()))
+    BundledFrameworks.all()
+        .values()
         .forEach(
             policy ->
                 assertThat(

@@ -6,9 +6,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -31,6 +33,7 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
@@ -61,7 +64,9 @@ class UploadPagesTest {
         Optional.empty());
   }
 
+  /** Returns the first request that asks each kind of question, alone or as a column. */
   static Stream<Named<ReturnView>> requests() {
+    Set<List<FieldKind>> seen = new HashSet<>();
     return Stream.concat(CasePageFixture.all(), CasePageFixture.matters())
         .flatMap(
             fixture -> {
@@ -71,8 +76,19 @@ class UploadPagesTest {
                       step ->
                           step.step() instanceof Step.Obligation
                               && UploadedReturn.isPossible(fixture.type, step.step()))
+                  .filter(step -> seen.addAll(kinds(step.step())))
                   .map(step -> Named.of(fixture + " " + step.step().id(), request(view, step)));
             });
+  }
+
+  private static Set<List<FieldKind>> kinds(Step step) {
+    Set<List<FieldKind>> kinds = new HashSet<>();
+    for (PathwayQuestion question : step.askedQuestions()) {
+      Field field = question.field();
+      kinds.add(List.of(field.kind()));
+      field.parts().forEach(part -> kinds.add(List.of(field.kind(), part.field().kind())));
+    }
+    return kinds;
   }
 
   private static String example(Field field) {

@@ -238,7 +238,7 @@ class StepFormTest {
   @Test
   void offers_the_business_unit_to_do_now_only_what_the_engine_lets_it_do() {
     List<Boolean> offered = new ArrayList<>();
-    for (CasePageFixture scenes : CasePageFixture.all().toList()) {
+    for (CasePageFixture scenes : CasePageFixture.partnerships().toList()) {
       CaseView view = scenes.viewAsClerk();
       for (Offer offer : view.assessment().reviews().get(0).offers()) {
         Step step = scenes.type.step(offer.step()).orElseThrow();

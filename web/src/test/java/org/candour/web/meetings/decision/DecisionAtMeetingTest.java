@@ -51,10 +51,12 @@ class DecisionAtMeetingTest {
   private static final Framework VERSION_4 =
       BundledFrameworks.framework(new PartnershipId("kent"), 4);
 
-  private final CasePageFixture kent =
+  private static final CasePageFixture ADVANCED =
       CasePageFixture.of(VERSION_4, VERSION_4.pathway("rapid-review").orElseThrow())
           .orElseThrow()
           .advance();
+
+  private final CasePageFixture kent = ADVANCED.copy();
   private final MeetingView meeting =
       kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
   private final MultivaluedMap<String, String> fields =

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.policytext.PolicyTemplate;
 import org.candour.application.people.admin.InvitationLinkService.InvitationDetails;
 import org.candour.application.people.admin.InvitationLinkService.Standing;
 import org.candour.application.people.admin.TenantSummary;
-import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
@@ -75,7 +75,10 @@ class OperatorPagesTest {
     NewPartnershipForm.View view =
         new NewPartnershipForm.View(
             Map.of("england", "England"),
-            new YamlPolicyTexts().templates().get(1).parts(),
+            List.of(
+                new PolicyTemplate.Part("children", "Children", "Rapid reviews."),
+                new PolicyTemplate.Part("adults", "Adults", "Adult reviews."),
+                new PolicyTemplate.Part("deaths", "Deaths", "Death reviews.")),
             Map.of("council", "Council", "police", "Police"),
             Map.of("manager", "Manager"));
     assertThat(TestPageRenderer.page("admin/open.vm", Page.plain("Create"), view))

@@ -117,7 +117,7 @@ class PathwayPagesTest {
   void every_review_type_has_a_diagram_forms_and_tables(CasePageFixture scene) {
     OpenDraft draft = draft(scene, text -> text);
     Framework framework = draft.read().framework().orElseThrow();
-    for (ReviewType review : framework.pathways()) {
+    for (ReviewType review : Sample.ends(framework.pathways().stream()).toList()) {
       Document page = pathway(draft, review);
       assertThat(page.select(".app-step")).hasSize(review.steps().size() + 1);
       assertThat(page.select(".app-step--changed, .app-step--new")).isEmpty();

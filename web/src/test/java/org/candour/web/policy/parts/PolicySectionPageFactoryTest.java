@@ -43,7 +43,11 @@ class PolicySectionPageFactoryTest {
   private static final Pattern FOR = Pattern.compile(" for=\"([^\"]+)\"");
 
   static Stream<OpenDraft> drafts() {
-    return CasePageFixture.partnerships().map(scene -> draft(scene, text -> text));
+    return CasePageFixture.partnerships().map(PolicySectionPageFactoryTest::unchanged);
+  }
+
+  static OpenDraft unchanged(CasePageFixture scene) {
+    return draft(scene, text -> text);
   }
 
   private static String withError(String text) {

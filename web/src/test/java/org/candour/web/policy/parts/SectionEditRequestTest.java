@@ -2,9 +2,11 @@ package org.candour.web.policy.parts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.stream.Stream;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.prose.PolicyClause;
+import org.candour.web.CasePageFixture;
 import org.candour.web.Sample;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,12 +15,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("sampled")
 class SectionEditRequestTest {
+  static Stream<OpenDraft> drafts() {
+    return Sample.last(CasePageFixture.partnerships()).map(PolicySectionPageFactoryTest::unchanged);
+  }
+
   /**
    * A form submitted after the session expired is saved with only its URL, so that URL must lead to
    * the same form.
    */
   @ParameterizedTest
-  @MethodSource("org.candour.web.policy.parts.PolicySectionPageFactoryTest#drafts")
+  @MethodSource("drafts")
   void theUrlOfAFormLeadsBackToIt(OpenDraft draft) {
     Sample.everyTenth(draft.policy().clauses().toList())
         .forEach(

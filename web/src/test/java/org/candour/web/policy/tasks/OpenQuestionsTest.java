@@ -31,7 +31,11 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("What a new policy leaves to its partnership")
 class OpenQuestionsTest {
-  private static final Framework TEMPLATE = TemplateCatalogue.all().get(0).framework();
+  private static final Framework TEMPLATE =
+      new FrameworkReader()
+          .read(TemplateCatalogue.current("children").text().getBytes(StandardCharsets.UTF_8))
+          .framework()
+          .orElseThrow();
   private static final PlainPolicy POLICY = PlainPolicy.of(TEMPLATE);
 
   @Test
