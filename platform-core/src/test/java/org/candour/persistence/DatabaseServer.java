@@ -56,7 +56,9 @@ public record DatabaseServer(
 
   CloseableStore openStore(int connections) {
     String counted = database() + "?queryInterceptors=" + StatementRecorder.class.getName();
-    return TestStoreFactory.open(counted, RUNTIME, RUNTIME_PASSWORD, connections);
+    // The tests use every statement in turn, so the usual cache would prepare each many times.
+    String url = counted + "&prepStmtCacheSize=1000";
+    return TestStoreFactory.open(url, RUNTIME, RUNTIME_PASSWORD, connections);
   }
 
   public Connection asOwner() throws SQLException {
