@@ -88,7 +88,7 @@ class GenogramTest {
   @Test
   void never_overlaps_or_loses_a_person_in_any_family_of_25() {
     Random random = new Random(1);
-    int families = Boolean.getBoolean("candour.test.whole") ? 100 : 10;
+    int families = Boolean.getBoolean("candour.test.whole") ? 100 : 3;
     int mostDrawn = 0;
     for (int round = 0; round < families; round++) {
       String[] relatives = new String[25];

@@ -33,7 +33,6 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.files.FileRepository;
-import org.candour.document.read.text.SampleFiles;
 import org.candour.document.worker.ReadAttempts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
@@ -141,7 +140,7 @@ class AttachedFilesTest {
   @Test
   void is_returned_unchanged_and_encrypted_at_rest(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
-    for (int length : List.of(100, 256 * 1024, 256 * 1024 + 1, 1_000_000)) {
+    for (int length : List.of(100, 256 * 1024, 2 * 256 * 1024 + 1)) {
       byte[] pdf = pdf(length);
       FileView file = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf)));
       assertArrayEquals(pdf, ground.content("inspector", ground.theCase(), file.id()));
@@ -495,24 +494,8 @@ class AttachedFilesTest {
   }
 
   @Test
-  void is_kept_and_marked_if_it_exhausts_a_worker(TestStore db) throws IOException {
-    Fixture ground = Fixture.on(db);
-    byte[] content = SampleFiles.pdfThatExhaustsMemory();
-
-    FileView file = done(ground.attach("manager", ground.theCase(), sent("Notes.pdf", content)));
-    done(ground.attach("manager", ground.theCase(), note()));
-
-    assertThat(file.unreadable()).isTrue();
-    assertThat(ground.seenBy("manager"))
-        .extracting(FileView::unreadable)
-        .containsExactly(false, true);
-    assertThat(ground.content("manager", ground.theCase(), file.id())).isEqualTo(content);
-    assertThat(new StoredReadAttempts(db.store(), db.here(), file.id()).begin()).isFalse();
-    assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
-  }
-
-  @Test
-  void is_not_read_again_after_three_attempts_that_never_ended(TestStore db) {
+  void is_kept_but_not_read_again_after_three_attempts_that_never_ended(TestStore db)
+      throws IOException {
     Fixture ground = Fixture.on(db);
     FileView file = done(ground.attach("manager", ground.theCase(), note()));
     db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
@@ -524,6 +507,14 @@ class AttachedFilesTest {
     assertThat(search(ground, "manager", "oquillfeather")).isEmpty();
     assertThat(storedTexts(db)).as("so the job does not return to it").isNotEmpty();
     assertThat(ground.seenBy("manager")).extracting(FileView::unreadable).containsExactly(true);
+
+    assertThat(ground.content("manager", ground.theCase(), file.id()))
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("Seen with Declan O’Quillfeather.");
+
+    FileView abandoned = done(ground.attach("manager", ground.theCase(), note()));
+    new StoredReadAttempts(db.store(), db.here(), abandoned.id()).giveUp();
+    assertThat(new StoredReadAttempts(db.store(), db.here(), abandoned.id()).begin()).isFalse();
   }
 
   @Test

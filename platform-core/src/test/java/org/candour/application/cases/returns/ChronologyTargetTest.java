@@ -270,7 +270,7 @@ class ChronologyTargetTest {
         .singleElement()
         .asString()
         .contains("the limit is 5,000");
-    assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n".repeat(100_000)).problems())
+    assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n".repeat(20_001)).problems())
         .singleElement()
         .asString()
         .contains("too long to read");

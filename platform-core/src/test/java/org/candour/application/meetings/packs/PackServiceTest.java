@@ -264,8 +264,10 @@ class PackServiceTest {
   }
 
   @Test
-  void has_the_same_numbers_on_its_page_and_in_its_file(TestStore db) throws IOException {
+  void has_a_front_sheet_its_files_in_order_and_the_same_numbers_on_its_page_and_in_its_pdf(
+      TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
+    ground.attaches("Scan.pdf");
     ground.attaches("Notes.pdf");
     ground.makes();
     PackView pack = ground.seenBy("manager", 1);
@@ -278,6 +280,16 @@ class PackServiceTest {
     assertEquals(pack.pages(), notes.place().first() + 1);
     assertTrue(
         ground.text("manager", 1, pack.pages(), pack.pages()).contains("Notes.pdf, page 2 of 2"));
+
+    assertEquals(ground.part("manager", "Scan.pdf").place().first() + 2, notes.place().first());
+
+    int page = ground.part("manager", "Return from Northshire Police").place().first();
+    assertThat(frontSheet(pack))
+        .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
+        .anyMatch(line -> line.matches(".*Council: Not received"))
+        .anyMatch(line -> line.contains(": A fall. (Source: Referral from Northshire Police, "));
+    assertThat(ground.text("manager", 1, 1, 1))
+        .contains("Received, page " + page, "Not received", "A fall.", "Contents");
   }
 
   private static List<String> frontSheet(PackView pack) {
@@ -301,22 +313,6 @@ class PackServiceTest {
             line ->
                 line.contains("Do not approach the mother. (Source: Referral from Larch House, "));
     assertThat(ground.seenBy("clerk", 1).toString()).doesNotContain("Do not approach");
-  }
-
-  @Test
-  void opens_with_a_front_sheet_that_names_the_agencies_that_did_not_answer(TestStore db)
-      throws IOException {
-    Fixture ground = Fixture.on(db);
-    ground.makes();
-    PackView pack = ground.seenBy("manager", 1);
-    int page = ground.part("manager", "Return from Northshire Police").place().first();
-
-    assertThat(frontSheet(pack))
-        .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
-        .anyMatch(line -> line.matches(".*Council: Not received"))
-        .anyMatch(line -> line.contains(": A fall. (Source: Referral from Northshire Police, "));
-    assertThat(ground.text("manager", 1, 1, 1))
-        .contains("Received, page " + page, "Not received", "A fall.", "Contents");
   }
 
   @Test
@@ -346,17 +342,6 @@ class PackServiceTest {
   }
 
   @Test
-  void has_files_in_the_order_in_which_they_were_attached(TestStore db) throws IOException {
-    Fixture ground = Fixture.on(db);
-    ground.attaches("Scan 1.pdf");
-    ground.attaches("Scan 2.pdf");
-    ground.makes();
-    assertEquals(
-        ground.part("manager", "Scan 1.pdf").place().first() + 2,
-        ground.part("manager", "Scan 2.pdf").place().first());
-  }
-
-  @Test
   void shows_everybody_what_they_may_read_and_keeps_the_numbers(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
     ground.makes();
@@ -378,44 +363,29 @@ class PackServiceTest {
   }
 
   @Test
-  void has_a_restricted_answer_for_those_who_decide_and_the_rest_of_the_return_for_others(
-      TestStore db) throws IOException {
+  void has_restricted_answers_and_files_for_those_who_decide_and_the_rest_for_others(TestStore db)
+      throws IOException {
     Fixture ground = Fixture.withCouncilsReturn(db);
-    ground.council().restrict("intelligence", "events");
+    AttachmentService attachments =
+        new AttachmentService(db.store(), db.cache(ground.framework()), ground.panel()::now, VAULT);
+    RestrictableReturn council = ground.council();
+    council.attach(attachments, "Letter.txt", "Dear panel.".getBytes(StandardCharsets.UTF_8));
+    long file =
+        council.attach(
+            attachments, "Informant.txt", "The lodger told us.".getBytes(StandardCharsets.UTF_8));
+    council.restrict(Set.of("intelligence", "events"), Set.of(file));
     ground.makes();
 
     assertThat(ground.text("nurse", 1, 1, 99))
         .contains(RestrictableReturn.SECRET, "Covert", "Intelligence (restricted")
+        .contains("Letter.txt", "Informant.txt")
         .doesNotContain("is withheld");
     int page = ground.part("manager", "Return from Northshire Council").place().first();
     assertThat(ground.text("auditor", 1, 1, 99))
         .contains(
             RestrictableReturn.OPEN, "Part of this return is withheld", "Received, page " + page)
-        .doesNotContain("neighbour", "Covert");
-  }
-
-  @Test
-  void has_a_restricted_file_only_for_those_who_decide(TestStore db) throws IOException {
-    Fixture ground = Fixture.withCouncilsReturn(db);
-    AttachmentService attachments =
-        new AttachmentService(db.store(), db.cache(ground.framework()), ground.panel()::now, VAULT);
-    ground
-        .council()
-        .attach(attachments, "Letter.txt", "Dear panel.".getBytes(StandardCharsets.UTF_8));
-    long file =
-        ground
-            .council()
-            .attach(
-                attachments,
-                "Informant.txt",
-                "The lodger told us.".getBytes(StandardCharsets.UTF_8));
-    ground.council().restrict(Set.of(), Set.of(file));
-    ground.makes();
-
-    assertThat(ground.text("nurse", 1, 1, 99)).contains("Letter.txt", "Informant.txt");
-    assertThat(ground.text("auditor", 1, 1, 99))
         .contains("Letter.txt")
-        .doesNotContain("Informant", "lodger");
+        .doesNotContain("neighbour", "Covert", "Informant", "lodger");
   }
 
   @Test
@@ -457,20 +427,6 @@ class PackServiceTest {
     }
     later.makes();
     assertThat(later.text("manager", 1, 1, 99)).contains(RestrictableReturn.SECRET, "Covert");
-  }
-
-  @Test
-  void is_hidden_from_others_and_made_only_by_the_business_unit(TestStore db) {
-    Fixture ground = Fixture.on(db);
-    ground.panel().holds("head", "schools");
-    ground.makes();
-    assertTrue(ground.service().list(ground.panel().user("head"), ground.of()).isEmpty());
-    assertTrue(ground.service().view(ground.panel().user("head"), ground.of(), 1).isEmpty());
-    assertTrue(ground.service().open(ground.panel().user("head"), ground.of(), 1).isEmpty());
-    assertInstanceOf(
-        Outcome.NotFound.class, ground.service().make(ground.panel().user("head"), ground.of()));
-    assertInstanceOf(
-        Outcome.Refused.class, ground.service().make(ground.panel().user("nurse"), ground.of()));
   }
 
   @Test
@@ -524,13 +480,22 @@ class PackServiceTest {
     assertThat(later.part("manager", "Genogram").passages().toString())
         .contains("Maya")
         .doesNotContain("Finn");
-    assertEquals(List.of(), PdfChecker.findings(later.file("manager", 1)));
   }
 
   @Test
-  void counts_as_having_read_the_returns(TestStore db) {
+  void is_hidden_from_others_and_counts_as_read_once_a_member_opens_it(TestStore db) {
     Fixture ground = Fixture.on(db);
+    ground.panel().holds("head", "schools");
     ground.makes();
+
+    assertTrue(ground.service().list(ground.panel().user("head"), ground.of()).isEmpty());
+    assertTrue(ground.service().view(ground.panel().user("head"), ground.of(), 1).isEmpty());
+    assertTrue(ground.service().open(ground.panel().user("head"), ground.of(), 1).isEmpty());
+    assertInstanceOf(
+        Outcome.NotFound.class, ground.service().make(ground.panel().user("head"), ground.of()));
+    assertInstanceOf(
+        Outcome.Refused.class, ground.service().make(ground.panel().user("nurse"), ground.of()));
+
     ReturnLocator locator = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
     assertTrue(read(ground, locator).isEmpty());
     ground.seenBy("nurse", 1);

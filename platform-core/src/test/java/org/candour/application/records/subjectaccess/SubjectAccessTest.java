@@ -120,11 +120,22 @@ class SubjectAccessTest {
         .containsExactly(families.own(), families.other(), "panel/" + families.at().meeting());
     assertThat(results).extracting(Result::aboutPerson).containsExactly(true, false, false);
     assertThat(results.get(2).matches()).as("other business and one file name").isEqualTo(2);
+
+    ListRows.Page<Result> second = search(families.at(), families.at().manager(), 2).results();
+    assertThat(second.total()).isEqualTo(3);
+    assertThat(second.rows()).isEmpty();
   }
 
   @Test
-  void finds_a_case_whose_only_mention_is_in_minutes_or_an_own_note(TestStore db) {
+  void searches_minutes_and_own_notes_but_only_names_who_keeps_other_notes(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
+    at.note("nurse", at.reference(), "Ring Zoe OBrien.");
+
+    SubjectAccessResults found = search(at, at.manager(), 1);
+    assertThat(found.results().total()).isZero();
+    assertThat(found.noteAuthors()).containsExactly("nurse");
+    assertThat(search(at, at.conflictedColleague(at.reference()), 1).noteAuthors()).isEmpty();
+
     at.minute(at.reference(), "Zoë O’Brien lives next door.");
     String noted = at.refer("Jo Li", "A fall.");
     at.note("manager", noted, "Ring Zoë O’Brien.");
@@ -132,30 +143,6 @@ class SubjectAccessTest {
     assertThat(search(at, at.manager(), 1).results().rows())
         .extracting(result -> result.id().key())
         .containsExactlyInAnyOrder(at.reference(), noted);
-  }
-
-  @Test
-  void is_paged_with_the_true_total(TestStore db) {
-    SearchScenario at = SearchScenario.on(db);
-    for (int i = 0; i < 27; i++) {
-      at.refer("Jo Li", "Seen by Zoë O’Brien.");
-    }
-    ListRows.Page<Result> second = search(at, at.manager(), 2).results();
-
-    assertThat(second.total()).isEqualTo(27);
-    assertThat(second.rows()).hasSize(2);
-  }
-
-  @Test
-  void names_who_keeps_private_notes_without_searching_them(TestStore db) {
-    SearchScenario at = SearchScenario.on(db);
-    at.note("nurse", at.reference(), "Ring Zoe OBrien.");
-
-    SubjectAccessResults found = search(at, at.manager(), 1);
-
-    assertThat(found.results().total()).isZero();
-    assertThat(found.noteAuthors()).containsExactly("nurse");
-    assertThat(search(at, at.conflictedColleague(at.reference()), 1).noteAuthors()).isEmpty();
   }
 
   @Test
@@ -208,10 +195,21 @@ class SubjectAccessTest {
   }
 
   @Test
-  void is_refused_outside_the_business_unit_and_for_a_conflict_of_interest(TestStore db)
-      throws IOException {
+  void is_logged_without_the_names_and_refused_to_members_and_for_a_conflict_of_interest(
+      TestStore db) throws IOException {
     Families families = Families.on(db);
     SearchScenario at = families.at();
+
+    search(at, at.manager(), 1);
+    families.download(Set.of());
+    families.download(Set.of(), "Sian Reed");
+
+    assertThat(at.accessLog(families.other()))
+        .filteredOn(row -> row.kind() == ReadKind.SUBJECT_ACCESS)
+        .extracting(ListRows.AccessLogRow::part)
+        .containsExactlyInAnyOrder(
+            "search", "preparing a bundle", "bundle downloaded", "redacted copy downloaded");
+
     SubjectAccessService service = at.casework().subjectAccess();
     Selection selection = families.selection(Set.of());
     TenantUser member = at.panel().user("nurse");
@@ -227,20 +225,6 @@ class SubjectAccessTest {
       assertThat(service.bundle(refused, selection, at.attachments())).isEmpty();
       assertThat(service.redactedCopy(refused, selection, List.of())).isEmpty();
     }
-  }
-
-  @Test
-  void is_logged_on_each_case_without_the_names(TestStore db) throws IOException {
-    Families families = Families.on(db);
-    search(families.at(), families.at().manager(), 1);
-    families.download(Set.of());
-    families.download(Set.of(), "Sian Reed");
-
-    assertThat(families.at().accessLog(families.other()))
-        .filteredOn(row -> row.kind() == ReadKind.SUBJECT_ACCESS)
-        .extracting(ListRows.AccessLogRow::part)
-        .containsExactlyInAnyOrder(
-            "search", "preparing a bundle", "bundle downloaded", "redacted copy downloaded");
   }
 
   @Test

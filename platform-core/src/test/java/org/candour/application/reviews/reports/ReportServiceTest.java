@@ -129,12 +129,7 @@ class ReportServiceTest {
 
     addRelative(at, "Jo Reed", "mother");
 
-    assertThat(
-            at.casework()
-                .reports()
-                .paper(at.user("manager"), at.decided().reference(), REVIEW)
-                .orElseThrow()
-                .passages())
+    assertThat(paper(at, "manager").passages())
         .filteredOn(Passage.Picture.class::isInstance)
         .singleElement()
         .asString()
@@ -157,31 +152,6 @@ class ReportServiceTest {
         .asString()
         .contains(at.decided().reference(), REVIEW);
     assertThat(mails.toString()).doesNotContain("A fall.", "Nothing was shared.");
-  }
-
-  @Test
-  void does_not_email_a_chair_who_has_already_signed_it_off(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    at.setEmailAddress("director");
-    at.signOff();
-
-    assertThat(at.sendEmails().toString()).doesNotContain("sign off");
-  }
-
-  @Test
-  void answers_the_questions_that_it_covers_only_while_it_is_signed_off(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    at.submit();
-    assertThat(covered(at, "manager")).isEmpty();
-
-    at.signOff();
-    assertThat(covered(at, "manager"))
-        .as("the facts only repeat the referral")
-        .containsExactly("has-analysis", "has-decision");
-    assertThat(covered(at, "officer")).isEmpty();
-
-    done(at.save("manager", "facts", "A push.", 0));
-    assertThat(covered(at, "manager")).isEmpty();
   }
 
   private static List<String> covered(ReportFixture at, String person) {
@@ -219,19 +189,9 @@ class ReportServiceTest {
   }
 
   @Test
-  void keeps_both_edits_when_two_people_change_different_sections(TestStore db) {
+  void loses_no_edit_when_two_people_change_it_at_once(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-
-    done(at.save("manager", "analysis", "By the manager.", 0));
-    ReportView report = done(at.save("director", "facts", "By the chair.", 0));
-
-    assertThat(section(report, "analysis").text()).isEqualTo("By the manager.");
-    assertThat(section(report, "facts").text()).isEqualTo("By the chair.");
-  }
-
-  @Test
-  void does_not_overwrite_a_colleagues_edit_to_the_same_section(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
+    done(at.save("director", "analysis", "By the chair.", 0));
     done(at.save("manager", "facts", "First.", 0));
 
     Outcome<ReportView> stale = at.save("director", "facts", "Second.", 0);
@@ -245,22 +205,8 @@ class ReportServiceTest {
                     "facts")
                 .text())
         .isEqualTo("First. Second.");
-  }
 
-  @Test
-  void can_have_a_section_emptied_or_drafted_again(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    ReportSection emptied = section(done(at.save("manager", "facts", " ", 0)), "facts");
-    assertThat(emptied.isMissing()).isTrue();
-
-    ReportView redrafted =
-        done(
-            at.execute(
-                "manager",
-                new ReportCommand.SaveReportSection(
-                    REVIEW, "facts", Optional.empty(), emptied.revision())));
-
-    assertThat(section(redrafted, "facts").text()).isEqualTo(DRAFTED);
+    assertThat(section(at.view("manager"), "analysis").text()).isEqualTo("By the chair.");
   }
 
   @Test
@@ -308,15 +254,6 @@ class ReportServiceTest {
             "manager", "decision", "Written.", section(at.view("manager"), "decision").revision()));
     CaseView flagged = done(at.execute("manager", submit, older)).caseView();
     assertThat(Gaps.in(flagged.assessment(), flagged.history())).hasSize(1);
-  }
-
-  @Test
-  void shows_the_signer_the_gaps_that_did_not_stop_it(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    at.submit();
-
-    assertThat(section(at.view("director"), "family").gaps())
-        .contains(SectionGap.advice("Date of birth, sex, ethnicity and disability not recorded"));
   }
 
   @Test
@@ -388,28 +325,8 @@ class ReportServiceTest {
   }
 
   @Test
-  void is_a_task_for_the_chair_who_alone_signs_it_off(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    ReportCommand signOff = new ReportCommand.SignOffReport(REVIEW, at.submit());
-    assertThat(tasks(at, "director")).containsExactly(ReportTask.Kind.SIGN_OFF);
-
-    assertThat(refusal(at.execute("manager", signOff))).containsExactly(Reason.Kind.AUTHORITY);
-    ReportView signed = done(at.execute("director", signOff));
-
-    assertThat(signed.state()).isEqualTo(State.SIGNED_OFF);
-    assertThat(signed.outdated()).isFalse();
-    assertThat(tasks(at, "director")).isEmpty();
-    GeneratedPaper paper =
-        at.casework()
-            .reports()
-            .paper(at.user("nurse"), at.decided().reference(), REVIEW)
-            .orElseThrow();
-    assertThat(paper.marking()).doesNotContain("DRAFT");
-    assertThat(paper.toString()).contains("Signed off by director");
-  }
-
-  @Test
-  void goes_back_to_the_business_unit_when_the_chair_asks_for_changes(TestStore db) {
+  void goes_back_for_changes_and_cannot_be_signed_off_in_a_version_that_was_since_edited(
+      TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     long submission = at.submit();
     assertThat(
@@ -422,26 +339,41 @@ class ReportServiceTest {
     assertThat(tasks(at, "manager")).containsExactly(ReportTask.Kind.MAKE_CHANGES);
     assertThat(done(at.save("manager", "facts", "A bad fall.", 0)).requestedChanges())
         .contains("Say more.");
-    at.submit();
-    assertThat(tasks(at, "manager")).isEmpty();
-  }
-
-  @Test
-  void cannot_be_signed_off_in_a_version_that_has_since_been_edited(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
     long seen = at.submit();
-    done(at.save("manager", "facts", "Changed.", 0));
+    assertThat(tasks(at, "manager")).isEmpty();
+
+    done(at.save("manager", "facts", "Changed.", section(at.view("manager"), "facts").revision()));
     assertThat(tasks(at, "director")).isEmpty();
     at.submit();
-
     assertThat(refusal(at.execute("director", new ReportCommand.SignOffReport(REVIEW, seen))))
         .containsExactly(Reason.Kind.INTEGRITY);
   }
 
   @Test
-  void needs_a_new_sign_off_after_an_edit_but_not_after_a_save_that_changes_nothing(TestStore db) {
+  void is_signed_off_by_the_chair_alone_and_stays_so_until_its_text_changes(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-    at.signOff();
+    at.setEmailAddress("director");
+    ReportCommand signOff = new ReportCommand.SignOffReport(REVIEW, at.submit());
+
+    assertThat(covered(at, "manager")).isEmpty();
+    assertThat(section(at.view("director"), "family").gaps())
+        .contains(SectionGap.advice("Date of birth, sex, ethnicity and disability not recorded"));
+    assertThat(tasks(at, "director")).containsExactly(ReportTask.Kind.SIGN_OFF);
+    assertThat(refusal(at.execute("manager", signOff))).containsExactly(Reason.Kind.AUTHORITY);
+
+    ReportView signed = done(at.execute("director", signOff));
+
+    assertThat(signed.state()).isEqualTo(State.SIGNED_OFF);
+    assertThat(signed.outdated()).isFalse();
+    assertThat(tasks(at, "director")).isEmpty();
+    assertThat(at.sendEmails().toString()).doesNotContain("sign off");
+    GeneratedPaper paper = paper(at, "nurse");
+    assertThat(paper.marking()).doesNotContain("DRAFT");
+    assertThat(paper.toString()).contains("Signed off by director");
+    assertThat(covered(at, "manager"))
+        .as("the facts only repeat the referral")
+        .containsExactly("has-analysis", "has-decision");
+    assertThat(covered(at, "officer")).isEmpty();
     assertThat(done(at.save("manager", "facts", DRAFTED + "\r\n", 0)).state())
         .isEqualTo(State.SIGNED_OFF);
 
@@ -449,13 +381,15 @@ class ReportServiceTest {
 
     assertThat(edited.state()).isEqualTo(State.DRAFT);
     assertThat(edited.status().signOffLapsed()).isTrue();
-    assertThat(
-            at.casework()
-                .reports()
-                .paper(at.user("manager"), at.decided().reference(), REVIEW)
-                .orElseThrow()
-                .marking())
-        .contains("DRAFT");
+    assertThat(paper(at, "manager").marking()).contains("DRAFT");
+    assertThat(covered(at, "manager")).isEmpty();
+  }
+
+  private static GeneratedPaper paper(ReportFixture at, String person) {
+    return at.casework()
+        .reports()
+        .paper(at.user(person), at.decided().reference(), REVIEW)
+        .orElseThrow();
   }
 
   @Test
@@ -513,13 +447,7 @@ class ReportServiceTest {
                         ReportEvent.ReportSectionSaved.TEXT)),
                 "Recorded in error."));
 
-    assertThat(
-            at.casework()
-                .reports()
-                .paper(at.user("manager"), at.decided().reference(), REVIEW)
-                .orElseThrow()
-                .toString())
-        .doesNotContain("A fall.", "Nothing was shared.");
+    assertThat(paper(at, "manager").toString()).doesNotContain("A fall.", "Nothing was shared.");
   }
 
   @Test
@@ -542,13 +470,21 @@ class ReportServiceTest {
   }
 
   @Test
-  void rejects_an_unknown_section_and_text_that_is_too_long(TestStore db) {
+  void rejects_an_unknown_or_overlong_section_and_can_have_one_emptied_or_drafted_again(
+      TestStore db) {
     ReportFixture at = ReportFixture.on(db);
 
     assertThat(refusal(at.save("manager", "appendix", "Text.", 0)))
         .containsExactly(Reason.Kind.INPUT);
     assertThat(refusal(at.save("manager", "facts", "x".repeat(20_001), 0)))
         .containsExactly(Reason.Kind.INPUT);
+
+    ReportSection emptied = section(done(at.save("manager", "facts", " ", 0)), "facts");
+    assertThat(emptied.isMissing()).isTrue();
+
+    ReportCommand redraft =
+        new ReportCommand.SaveReportSection(REVIEW, "facts", Optional.empty(), emptied.revision());
+    assertThat(section(done(at.execute("manager", redraft)), "facts").text()).isEqualTo(DRAFTED);
   }
 
   private static ReportSection saveMarkdown(ReportFixture at, String text) {

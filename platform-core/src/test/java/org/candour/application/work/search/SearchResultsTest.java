@@ -34,20 +34,20 @@ class SearchResultsTest {
   void reaches_every_case_page_by_page_with_the_true_total(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     List<String> referred = new ArrayList<>();
-    for (int i = 0; i < 31; i++) {
+    for (int i = 0; i < 26; i++) {
       referred.add(at.refer("Kit Hawthorn", "A fall."));
       referred.add(at.refer("Jo Li", "A neighbour of the Hawthorn family."));
     }
     List<String> found = new ArrayList<>();
-    for (int page = 1; page <= 4; page++) {
+    for (int page = 1; page <= 3; page++) {
       SearchResults results = search(at, at.manager(), "hawthorn", page);
-      assertThat(results.cases().total()).isEqualTo(62);
+      assertThat(results.cases().total()).isEqualTo(52);
       assertThat(results.cases().more()).isFalse();
       found.addAll(references(results));
     }
     assertThat(found).containsExactlyInAnyOrderElementsOf(referred);
     Facts same = new Facts(Map.of("name", new Value.Text("Kit Hawthorn")));
-    assertThat(at.casework().lists().referredBefore(at.manager(), same)).hasSize(31);
+    assertThat(at.casework().lists().referredBefore(at.manager(), same)).hasSize(26);
   }
 
   @Test

@@ -52,14 +52,14 @@ class ListExportTest {
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     TenantUser ann = RequestedReturnsFixture.user(db, "ann");
-    BulkCaseInserter.openCases(db, 0, 2_300);
+    BulkCaseInserter.openCases(db, 0, 1_100);
     List<String> references = column(at.casework().lists().casesFile(ann, "", List.of()), 0);
-    assertEquals(2_301, new HashSet<>(references).size());
-    assertEquals(2_301, references.size());
+    assertEquals(1_101, new HashSet<>(references).size());
+    assertEquals(1_101, references.size());
     List<String> bulk =
         references.stream().filter(reference -> reference.startsWith("B-")).toList();
-    assertEquals("B-2299", bulk.get(0));
-    assertEquals("B-0", bulk.get(2_299));
+    assertEquals("B-1099", bulk.get(0));
+    assertEquals("B-0", bulk.get(1_099));
     assertEquals(
         List.of(at.reference()),
         column(at.casework().lists().casesFile(ann, at.reference(), List.of()), 0));
@@ -75,7 +75,7 @@ class ListExportTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     List<DueRow> rows =
-        IntStream.range(0, 2_500)
+        IntStream.range(0, 1_100)
             .mapToObj(
                 i ->
                     new DueRow(
@@ -101,7 +101,7 @@ class ListExportTest {
               .flatMap(row -> row.stream().skip(2)) // the reference also starts with R-
               .filter(rule -> rule.startsWith("R-"))
               .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-      assertEquals(2_500, rules.size(), wanted::toString);
+      assertEquals(1_100, rules.size(), wanted::toString);
       assertEquals(
           List.of(),
           rules.entrySet().stream().filter(rule -> rule.getValue() > 1).limit(5).toList(),

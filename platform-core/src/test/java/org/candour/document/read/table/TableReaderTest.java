@@ -247,7 +247,10 @@ class TableReaderTest {
   @Test
   void stops_at_its_limits_and_says_so() throws Exception {
     String row = "<row><c><v>1</v></c></row>";
-    Sheet sheet = only(TableSamples.xlsx("<sheetData>" + row.repeat(100_000) + "</sheetData>"));
+    Sheet sheet =
+        only(
+            TableSamples.xlsx(
+                "<sheetData>" + row.repeat(TableLimits.DEFAULT.rows() + 1) + "</sheetData>"));
     assertThat(sheet.truncated()).isTrue();
     assertThat(sheet.rows()).hasSize(TableLimits.DEFAULT.rows());
 

@@ -104,7 +104,7 @@ class AttachedDocumentTest {
         PrintedFile.of(
             converter("touch '" + folder.resolve("started") + "'", 30),
             attached(word),
-            attached(workbook(1, 100_000)),
+            attached(workbook(1, PrintSize.MAX_ROWS + 1)),
             attached(workbook(200, 1)));
 
     assertThat(pack.places)

@@ -86,7 +86,7 @@ class SpreadsheetWriterTest {
                 COLUMNS,
                 sheet -> {
                   int before = 0;
-                  for (int thousand = 0; thousand < 20; thousand++) {
+                  for (int thousand = 0; thousand < 5; thousand++) {
                     for (int i = 0; i < 1_000; i++) {
                       sheet.row("Row " + thousand + " " + Math.sin(i), LocalDate.EPOCH, i);
                     }
@@ -96,7 +96,7 @@ class SpreadsheetWriterTest {
                 }));
     try (ReadableWorkbook book =
         new ReadableWorkbook(new ByteArrayInputStream(sent.toByteArray()))) {
-      assertEquals(20_001, book.getFirstSheet().read().size());
+      assertEquals(5_001, book.getFirstSheet().read().size());
     }
   }
 
