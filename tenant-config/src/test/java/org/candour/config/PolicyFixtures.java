@@ -4,12 +4,48 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.config.edit.ExampleRemoval;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
 
 /** The bundled policies and templates, as the texts that a draft starts from. */
 public final class PolicyFixtures {
+  private static final Set<String> UNUSED_REVIEWS =
+      Set.of(
+          "section-11-audit",
+          "multi-agency-audit",
+          "learning-from-elsewhere",
+          "multi-agency-course",
+          "partnership-bulletin",
+          "scrutiny-work-diary",
+          "board-action-log");
+
   private PolicyFixtures() {}
+
+  /** A lazy holder, because most tests do not need it. */
+  private static final class Small {
+    static final PolicyText TEXT = withoutUnusedReviews(template("children"));
+  }
+
+  /** Returns the children's template without most of its registers, so it is quicker to edit. */
+  public static PolicyText small() {
+    return Small.TEXT;
+  }
+
+  private static PolicyText withoutUnusedReviews(PolicyText policy) {
+    List<YamlEdit> removals =
+        UNUSED_REVIEWS.stream()
+            .sorted()
+            .<YamlEdit>map(review -> new YamlEdit.Remove("reviews." + review))
+            .toList();
+    return new PolicyText(
+        YamlEdits.apply(policy.text(), removals),
+        ExampleRemoval.withoutReviews(policy.examples(), UNUSED_REVIEWS));
+  }
 
   public static PolicyText bundled(String partnership) {
     return in("/frameworks/" + partnership);

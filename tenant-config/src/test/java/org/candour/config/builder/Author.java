@@ -24,12 +24,18 @@ public final class Author {
   private EditablePolicy policy;
 
   public Author(String resource) {
-    String id = resource.substring(resource.indexOf('/') + 1);
-    PolicyText text =
-        resource.startsWith("templates/")
-            ? PolicyFixtures.template(id)
-            : PolicyFixtures.bundled(id);
+    this(textOf(resource));
+  }
+
+  private Author(PolicyText text) {
     policy = EditablePolicy.of(text.text()).orElseThrow();
+  }
+
+  private static PolicyText textOf(String resource) {
+    String id = resource.substring(resource.indexOf('/') + 1);
+    return resource.startsWith("templates/")
+        ? PolicyFixtures.template(id)
+        : PolicyFixtures.bundled(id);
   }
 
   /** Returns the four bundled frameworks and both templates. */
@@ -44,7 +50,7 @@ public final class Author {
   }
 
   public static Author ofTemplate() {
-    return new Author("templates/children");
+    return new Author(PolicyFixtures.small());
   }
 
   /** Changes the text directly, to stand for a policy that was stored earlier. */

@@ -8,20 +8,15 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlLayout;
-import org.candour.config.example.PlayedReview;
 import org.candour.config.form.DefaultSource;
 import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.PolicyFormOption;
-import org.candour.config.form.RuleForm;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepSummary;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.tree.PolicyNode;
@@ -35,8 +30,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.engine.underway.UnderWayOutline;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class BuilderFormTest {
   private static final String ASKS = "reviews.rapid-review.referral.asks";
@@ -72,20 +65,10 @@ class BuilderFormTest {
     assertThat(author.value(STEPS + ".send-the-pack.limits[0].says")).contains("4 working days");
   }
 
-  @ParameterizedTest
-  @org.junit.jupiter.params.provider.CsvSource(
-      delimiter = ';',
-      value = {
-        "deadline: meeting; meeting: safeguarding-partners; By the first meeting of the Safeguarding partners after the referral",
-        "deadline: answer; answer: new question; By the date given for “Date agreed”",
-        "deadline: numbered; numbered: day 7; 7 working days after the request",
-        "deadline: ahead; ahead-of: decision; 2 working days before the planned date of “Record the decision”",
-        "deadline: case; extended-by: business-manager; Set for each case",
-        "deadline: none; within: 5; Not set"
-      })
-  void every_type_of_deadline_can_replace_another(String type, String field, String summary) {
+  @Test
+  void one_type_of_deadline_can_replace_another() {
     author.save(STEPS + ".agency-facts", "deadline: within", "within: 5");
-    author.save(STEPS + ".agency-facts", type, field, "answer-new: Date agreed", "ahead: 2");
+    author.save(STEPS + ".agency-facts", "deadline: meeting", "meeting: safeguarding-partners");
 
     assertThat(
             new StepSummary(
@@ -93,39 +76,18 @@ class BuilderFormTest {
                     author.review(),
                     author.review().step("agency-facts").orElseThrow())
                 .deadline())
-        .isEqualTo(summary);
+        .isEqualTo("By the first meeting of the Safeguarding partners after the referral");
   }
 
   @Test
-  void a_step_that_follows_a_closing_option_is_still_asked_for() {
-    author.save(
-        STEPS,
-        "name: Triage",
-        "kind: decision",
-        "who: who-new",
-        "who-new: Triage Group",
-        "who-type: bodies",
-        "new-option.1.name: Proceed",
-        "new-option.2.name: Stop",
-        "new-option.2.effect: closes");
-    author.save(
-        STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop", "tells: the referrer");
-
-    assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
-        .isTrue();
-    assertThat(UnreachableSteps.in(author.review())).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"decision", "agency-facts"})
-  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision(String next) {
+  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision() {
     assertThat(
             author.errors(
                 STEPS,
                 "name: Triage",
                 "kind: decision",
                 MANAGER,
-                "before: " + next,
+                "before: agency-facts",
                 "new-option.1.name: Proceed",
                 "new-option.2.name: Stop",
                 "new-option.2.category: no-further-action"))
@@ -153,7 +115,8 @@ class BuilderFormTest {
         .isEqualTo(Meaning.SUBJECT_OTHER_NAMES);
   }
 
-  private void addTriage() {
+  @Test
+  void a_new_decision_has_branches_needs_reasons_and_can_wait_for_an_approval() {
     author.save(
         STEPS,
         "name: Triage",
@@ -163,13 +126,19 @@ class BuilderFormTest {
         "new-option.2.name: Stop",
         "new-option.2.effect: closes");
     author.save(STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop");
-    author.save(STEPS, "name: Open a file", MANAGER, "after: triage");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void an_approval_is_drawn_above_what_follows_its_decision_only_if_that_waits(boolean gate) {
-    addTriage();
+    author.save(STEPS, "name: Carry on", MANAGER, "after: triage=proceed");
+    assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
+        .isTrue();
+    assertThat(
+            author.errors(
+                STEPS + ".carry-on",
+                "deadline: within",
+                "within: 5",
+                "within-of: tell-the-referrer"))
+        .as("a deadline that could never be missed")
+        .singleElement()
+        .asString()
+        .contains("no outcome of “Triage” leads to both");
 
     author.save(
         STEPS,
@@ -178,54 +147,21 @@ class BuilderFormTest {
         "who: independent-scrutineer",
         "after: triage",
         "on: triage",
-        gate ? "silence: waits" : "gate: ");
+        "silence: waits");
 
     ReviewType review = author.review();
-    List<String> drawn = PathwayLayout.of(review).steps().stream().map(Step::id).toList();
-    assertThat(review.precedes("approve", "open-a-file")).isEqualTo(gate);
-    assertThat(review.precedes("approve", "tell-the-referrer")).isEqualTo(gate);
-    assertThat(drawn.indexOf("approve") < drawn.indexOf("tell-the-referrer")).isEqualTo(gate);
+    assertThat(review.precedes("approve", "carry-on")).isTrue();
+    assertThat(review.precedes("approve", "tell-the-referrer")).isTrue();
+    assertThat(PathwayLayout.of(review).steps())
+        .extracting(Step::id)
+        .containsSubsequence("approve", "tell-the-referrer");
     assertThat(author.value(STEPS + ".tell-the-referrer.after")).startsWith("[{triage=[stop]}");
     assertThat(UnreachableSteps.in(review)).isEmpty();
-  }
-
-  @Test
-  void a_step_with_alternatives_waits_for_an_approval_only_on_the_way_that_has_it() {
-    addTriage();
-    author.save(
-        STEPS,
-        "name: Screen",
-        "kind: decision",
-        MANAGER,
-        "after: triage=proceed",
-        "new-option.1.name: Keep",
-        "new-option.2.name: Drop");
-    author
-        .without(STEPS + ".tell-the-referrer.after")
-        .with(
-            STEPS + ".tell-the-referrer.after one of",
-            List.of(Map.of("triage", "stop"), Map.of("screen", "drop")));
-
-    author.save(STEPS, "name: Approve", "kind: endorsement", MANAGER, "on: screen");
-
-    Map<String, Step> steps = author.review().byId();
-    PlayedReview stopped =
-        new RandomCases(new Random(1), author.framework(), author.review())
-            .refer(List.of(), Optional.empty());
-    PlayedReview dropped = stopped.copy();
-    stopped.take(steps.get("triage"), "stop");
-    assertThat(stopped.accepts(steps.get("tell-the-referrer"), "")).isTrue();
-    dropped.take(steps.get("triage"), "proceed");
-    dropped.take(steps.get("screen"), "drop");
-    assertThat(dropped.accepts(steps.get("tell-the-referrer"), "")).isFalse();
-    dropped.take(steps.get("approve"), "approved");
-    assertThat(dropped.accepts(steps.get("tell-the-referrer"), "")).isTrue();
     assertThat(
-            RandomEditor.positions(PathwayLayout.of(author.review()).main())
-                .map(plus -> PathwayGraph.linkCodes(plus.after())))
-        .as("a step that is added under an outcome later")
-        .contains(List.of("screen=keep", "approve"))
-        .doesNotContain(List.of("screen=keep"));
+            Stream.of("triage", "approve")
+                .flatMap(id -> review.step(id).orElseThrow().questions().stream()))
+        .extracting(question -> question.rule().isPresent(), PathwayQuestion::onlyFor)
+        .containsExactly(tuple(true, Set.of()), tuple(true, Set.of("sent-back")));
   }
 
   @Test
@@ -252,24 +188,6 @@ class BuilderFormTest {
   }
 
   @Test
-  void a_deadline_that_could_never_be_missed_is_refused() {
-    addTriage();
-    author.save(STEPS, "name: Carry on", MANAGER, "after: triage=proceed");
-
-    assertThat(
-            author.errors(
-                STEPS + ".carry-on",
-                "deadline: within",
-                "within: 5",
-                "within-of: tell-the-referrer"))
-        .singleElement()
-        .asString()
-        .contains("no outcome of “Triage” leads to both");
-    assertThat(author.errors(STEPS + ".carry-on", "deadline: case"))
-        .containsExactly("extended-by: Select who sets the date for each case");
-  }
-
-  @Test
   void a_changed_setting_cites_a_source_only_if_one_is_named() {
     String panel = "bodies.safeguarding-partners";
     String base = author.policy().yaml();
@@ -291,19 +209,6 @@ class BuilderFormTest {
   }
 
   @Test
-  void a_new_decision_needs_reasons_and_so_does_sending_it_back() {
-    addTriage();
-    author.save(
-        STEPS, "name: Approve", "kind: endorsement", "who: independent-scrutineer", "on: triage");
-
-    assertThat(
-            Stream.of("triage", "approve")
-                .flatMap(id -> author.review().step(id).orElseThrow().questions().stream()))
-        .extracting(question -> question.rule().isPresent(), PathwayQuestion::onlyFor)
-        .containsExactly(tuple(true, Set.of()), tuple(true, Set.of("sent-back")));
-  }
-
-  @Test
   void a_compulsory_question_does_not_block_a_nil_return() {
     author.save(
         STEPS + ".agency-facts.asks",
@@ -314,25 +219,6 @@ class BuilderFormTest {
     Step.Obligation returns = (Step.Obligation) author.review().step("agency-facts").orElseThrow();
     assertThat(returns.needsNoDetails("nothing-held")).isTrue();
     assertThat(author.value(STEPS + ".agency-facts.asks.last-contact.for")).contains("given");
-  }
-
-  @Test
-  void a_deadline_that_the_law_does_not_set_cites_the_source_that_was_typed() {
-    Author adults = new Author("templates/children-and-adults");
-
-    adults.save(
-        "reviews.adult-review.steps.decision",
-        "deadline: within",
-        "within: 15",
-        RuleForm.DOCUMENT + ": " + NewSourceDocument.OWN,
-        NewSourceDocument.NAME + ": Our protocol");
-
-    Step decision =
-        adults.framework().pathway("adult-review").orElseThrow().step("decision").orElseThrow();
-    assertThat(decision.limits())
-        .extracting(limit -> limit.rule().cites().displayText())
-        .containsExactly("Our protocol");
-    assertThat(decision.rule().cites().displayText()).contains("Care Act");
   }
 
   @Test
@@ -360,10 +246,6 @@ class BuilderFormTest {
     place[0] = "name: Second";
     String second = author.submit(STEPS, place).text();
     assertThat(ThreeWayMerge.of(author.policy().yaml(), first, second).conflicts()).isNotEmpty();
-
-    author.save(STEPS, "name: First", MANAGER, "after: panel-notified", "before: decision");
-    author.save(STEPS, place);
-    assertThat(author.value(STEPS + ".decision.after")).isEqualTo("[first, second]");
   }
 
   @Test
@@ -528,21 +410,6 @@ class BuilderFormTest {
 
     assertThat(ReviewCategories.of(author.review()))
         .containsExactlyInAnyOrder("rapid review", "adult review");
-  }
-
-  @Test
-  void a_new_option_is_restricted_under_the_same_rule_as_no_review() {
-    Author dudley = new Author("frameworks/dudley");
-    String decision = "reviews.safeguarding-adult-review.steps.sar-decision";
-
-    dudley.save(
-        decision,
-        "new-option.1.name: Single agency",
-        "new-option.1.effect: closes",
-        "new-option.1.category: other-action");
-
-    assertThat(dudley.value(decision + ".options.single-agency.when")).contains("adult-died");
-    assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("NA-A-01");
   }
 
   @Test

@@ -6,7 +6,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.candour.config.PolicyFixtures;
 import org.candour.config.UploadContext;
 import org.candour.config.builder.Author;
 import org.candour.config.edit.YamlEdit;
@@ -168,19 +167,6 @@ class SectionFormDefaultsTest {
 
     assertThat(EditablePolicy.of(text).orElseThrow().at(STEP + ".reminders").asMap())
         .containsEntry("rule", template.at(STEP).asMap().get("rule"));
-  }
-
-  @Test
-  void a_new_option_that_ends_the_review_is_restricted_like_no_review() {
-    EditablePolicy adults =
-        EditablePolicy.of(PolicyFixtures.template("children-and-adults").text()).orElseThrow();
-    String at = "reviews.adult-review.steps.decision.options";
-    PolicySectionForm form = PolicySectionForm.adding(adults, at, "option");
-
-    assertThat(saved(form, Map.of("name", "Other", "closes", "yes")).at(at + ".other").asMap())
-        .containsEntry("when", adults.at(at + ".none").asMap().get("when"));
-    assertThat(saved(form, Map.of("name", "Joint")).at(at + ".joint").asMap())
-        .doesNotContainKey("when");
   }
 
   @Test

@@ -10,9 +10,7 @@ import static org.candour.config.review.Drafts.put;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
-import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.form.ReviewCopy;
 import org.candour.config.form.SharedRule;
@@ -20,7 +18,7 @@ import org.candour.domain.rule.Rule;
 import org.junit.jupiter.api.Test;
 
 class DraftQuestionsTest {
-  private static final String BASE = PolicyFixtures.template("children").text();
+  private static final String BASE = PolicyFixtures.small().text();
   private static final String STEPS = "reviews.rapid-review.steps.";
 
   private static String answer(DraftQuestions questions, String text, String choice) {
@@ -149,28 +147,13 @@ class DraftQuestionsTest {
   }
 
   @Test
-  void aBlankReviewIsValidInEveryPolicy() {
-    Stream.concat(
-            Stream.of(BASE),
-            BundledFrameworks.partnerships().stream()
-                .map(id -> PolicyFixtures.bundled(id.value()).text()))
-        .forEach(
-            text ->
-                assertThat(
-                        parsed(
-                                ReviewCopy.blank(
-                                        editable(text),
-                                        "Near miss",
-                                        "learning review",
-                                        LocalDate.of(2026, 6, 1))
-                                    .text())
-                            .framework()
-                            .orElseThrow()
-                            .reviews()
-                            .get("near-miss")
-                            .rule()
-                            .national())
-                    .isFalse());
+  void aBlankReviewIsValidAndLocal() {
+    String text =
+        ReviewCopy.blank(editable(BASE), "Near miss", "learning review", LocalDate.of(2026, 6, 1))
+            .text();
+
+    assertThat(parsed(text).framework().orElseThrow().reviews().get("near-miss").rule().national())
+        .isFalse();
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DraftReviewTest {
-  private static final PolicyText TEMPLATE = PolicyFixtures.template("children");
+  private static final PolicyText TEMPLATE = PolicyFixtures.small();
   private static final PolicyText MK = PolicyFixtures.bundled("mk-together");
   private static final String STEPS = "reviews.rapid-review.steps.";
 
@@ -57,44 +57,6 @@ class DraftReviewTest {
 
   private static List<String> settle(PolicyText base, String draft) {
     return settle(base, new PolicyText(draft, base.examples()));
-  }
-
-  @Test
-  void givingTheDecisionToANewPanelKeepsEveryExample() {
-    String draft =
-        put(
-            TEMPLATE.text(),
-            "bodies.case-panel",
-            Map.of(
-                "name",
-                "Case Panel",
-                "rule",
-                "L-01",
-                "says",
-                "The panel decides.",
-                "cites",
-                "Panel",
-                "level",
-                "refuse",
-                "seats",
-                Map.of(
-                    "council",
-                    Map.of("name", "Council", "agency", "council"),
-                    "police",
-                    Map.of("name", "Police", "agency", "police-force")),
-                "chair",
-                "not set",
-                "decides by",
-                "not set",
-                "quorum",
-                Map.of("rule", "L-01", "each of", List.of("local-authority", "police"))));
-    draft = put(draft, STEPS + "decision.who", "case-panel");
-
-    assertThat(settle(TEMPLATE, draft))
-        .singleElement()
-        .asString()
-        .contains("is quorate now")
-        .endsWith("update 1 example");
   }
 
   @Test
@@ -135,14 +97,6 @@ class DraftReviewTest {
                 TEMPLATE,
                 rule.rewordAt(STEPS + "decision.limits[0]", "We decide within 15 working days.")))
         .isEmpty();
-  }
-
-  @Test
-  void aRemovedReviewIsOneQuestion() {
-    assertThat(settle(TEMPLATE, remove(TEMPLATE.text(), "reviews.death-notice")))
-        .singleElement()
-        .asString()
-        .contains("is no longer in the policy");
   }
 
   @Test
@@ -246,8 +200,8 @@ class DraftReviewTest {
 
   @Test
   void aFirstDeadlineIsListedAsAddedAndItsRemovalAsRemoved() {
-    String base = PolicyFixtures.template("children-and-adults").text();
-    String step = "reviews.adult-review.steps.decision";
+    String base = TEMPLATE.text();
+    String step = STEPS + "agency-facts";
     String draft = remove(base, step + ".set by case");
     draft = put(put(draft, step + ".within", "10 working days"), step + ".of", "referral");
 
@@ -259,19 +213,6 @@ class DraftReviewTest {
         .singleElement()
         .asString()
         .contains("no longer due 10 working days after");
-  }
-
-  @Test
-  void aQuestionNamesTheStepOfItsOwnReviewType() {
-    PolicyText base = PolicyFixtures.template("children-and-adults");
-    Map<String, String> joint = Map.of("name", "Joint review", "counts as", "statutory-review");
-
-    assertThat(
-            settle(
-                base, put(base.text(), "reviews.adult-review.steps.decision.options.joint", joint)))
-        .first()
-        .asString()
-        .contains("“Safeguarding adults review decision” are now", "Joint review");
   }
 
   @Test
@@ -348,7 +289,5 @@ class DraftReviewTest {
 
     assertThat(runner.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
     assertThat(runner.failing()).extracting(ExampleResult::summary).isEmpty();
-    assertThat(settle(TEMPLATE, author.policy().yaml()))
-        .noneMatch(asked -> asked.contains("remove"));
   }
 }

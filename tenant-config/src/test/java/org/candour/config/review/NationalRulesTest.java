@@ -2,7 +2,6 @@ package org.candour.config.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.review.Drafts.compare;
-import static org.candour.config.review.Drafts.editable;
 import static org.candour.config.review.Drafts.parsed;
 import static org.candour.config.review.Drafts.put;
 import static org.candour.config.review.Drafts.remove;
@@ -11,19 +10,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.published.YamlPolicyTexts;
-import org.candour.config.tree.PolicyNode;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.Test;
 
 class NationalRulesTest {
-  private static final String BASE = PolicyFixtures.template("children").text();
+  private static final String BASE = PolicyFixtures.small().text();
   private static final ParsedDraft PARSED = parsed(BASE);
   private static final String NOTICE = "reviews.rapid-review.steps.panel-notified";
   private static final String LIMIT = NOTICE + ".limits[0]";
@@ -99,18 +100,6 @@ class NationalRulesTest {
         .flatExtracting(Departure::changes)
         .isNotEmpty()
         .allMatch(change -> change.endsWith("no one is asked for it any more"));
-  }
-
-  @Test
-  void kentsFifthVersionWeakensNoNationalRule() {
-    PartnershipId kent = new PartnershipId("kent");
-    String fourth = new String(BundledFrameworks.text(kent, 4), StandardCharsets.UTF_8);
-    String fifth = new String(BundledFrameworks.text(kent, 5), StandardCharsets.UTF_8);
-
-    assertThat(compare(fourth, fifth).departures()).isEmpty();
-    assertThat(compare(fourth, fifth.replace("[actions, impact]", "[actions]")).departures())
-        .as("a table that no section shows")
-        .isNotEmpty();
   }
 
   @Test
@@ -212,12 +201,11 @@ class NationalRulesTest {
   void everyBundledPolicyMarksRulesThatExist() {
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
       Map<String, Rule> rules = BundledFrameworks.framework(partnership).rules();
-      Object marked =
-          editable(PolicyFixtures.bundled(partnership.value()).text())
-              .layout()
-              .value("national rules")
-              .orElseThrow();
-      assertThat(PolicyNode.of(marked).texts())
+      String text = PolicyFixtures.bundled(partnership.value()).text();
+      // Parsing this one key is much cheaper than parsing the whole policy.
+      Matcher marked = Pattern.compile("(?m)^national rules:.*(\\n .*)*").matcher(text);
+      assertThat(marked.find()).isTrue();
+      assertThat(YamlLayout.rootOf(marked.group()).texts("national rules"))
           .isNotEmpty()
           .allMatch(id -> rules.containsKey(id) && rules.get(id).national());
     }

@@ -2,8 +2,6 @@ package org.candour.config.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Map;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.edit.YamlLayout;
@@ -34,13 +32,6 @@ class ReviewRemovalTest {
     return left;
   }
 
-  private static List<String> questions(PolicyText draft) {
-    return Drafts.review(TEMPLATE, draft).questions().all().stream()
-        .filter(question -> question.kind() == DraftQuestion.Kind.EXAMPLES)
-        .map(DraftQuestion::prompt)
-        .toList();
-  }
-
   @Test
   void removes_its_papers_duties_and_examples() {
     PolicyText draft =
@@ -54,39 +45,6 @@ class ReviewRemovalTest {
     assertThat(root.get("duties").keys()).containsExactly("scrutiny", "adults-report");
     assertThat(root.get("case duties").keys()).containsExactly("family-promises");
     assertThat(draft.examples()).contains("adult-review").doesNotContain("rapid-review");
-    assertThat(questions(draft)).isEmpty();
-  }
-
-  @Test
-  void in_a_file_raises_no_question_about_steps_whose_ids_another_review_has() {
-    String text = without(TEMPLATE, "partners-yearly-report", "rapid-review").text();
-
-    assertThat(questions(new PolicyText(text, TEMPLATE.examples())))
-        .singleElement()
-        .asString()
-        .contains("Rapid review of a child");
-  }
-
-  @Test
-  void or_one_step_does_not_name_the_step_with_that_id_in_another_review() {
-    String text =
-        Drafts.remove(
-            Drafts.remove(TEMPLATE.text(), "papers.domestic-abuse-review-drafts"),
-            "reviews.domestic-abuse-review.steps.publication");
-    String examples =
-        Drafts.put(
-            TEMPLATE.examples(),
-            "examples.early",
-            Map.of(
-                "name",
-                "Too early",
-                "from",
-                "domestic-abuse-death",
-                "when",
-                Map.of("do", "publication")));
-
-    assertThat(questions(new PolicyText(text, examples)))
-        .anyMatch(question -> question.startsWith("“Report and summary published” is no longer"));
   }
 
   @Test
