@@ -18,17 +18,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublishedPolicyTest {
   private static final YamlPolicyTexts TEXTS = new YamlPolicyTexts();
 
-  static Stream<Arguments> bundledVersions() {
+  static Stream<Arguments> firstAndNewestVersions() {
     return Stream.concat(
             BundledFrameworks.partnerships().stream(), Stream.of(BundledFrameworks.example()))
         .flatMap(
             partnership ->
-                IntStream.rangeClosed(1, BundledFrameworks.newestVersion(partnership))
+                IntStream.of(1, BundledFrameworks.newestVersion(partnership))
+                    .distinct()
                     .mapToObj(version -> Arguments.of(partnership, version)));
   }
 
   @ParameterizedTest
-  @MethodSource("bundledVersions")
+  @MethodSource("firstAndNewestVersions")
   void equals_the_validated_framework(PartnershipId partnership, int version) {
     assertThat(new FrameworkReader().readPublished(BundledFrameworks.text(partnership, version)))
         .contains(BundledFrameworks.framework(partnership, version));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.policytext.PolicyTemplate;
 import org.candour.application.common.policytext.TemplateParameters;
@@ -29,6 +30,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -43,8 +45,13 @@ class TemplateCatalogueTest {
           "england-and-wales",
           LocalDate.of(2026, 12, 24));
 
-  static Stream<PolicyTemplate> templates() {
-    return TemplateCatalogue.all().stream();
+  static Stream<Named<PolicyTemplate>> templates() {
+    return TemplateCatalogue.all().stream().map(TemplateCatalogueTest::named);
+  }
+
+  /** Without a name, JUnit would print the template's whole framework for each test. */
+  private static Named<PolicyTemplate> named(PolicyTemplate template) {
+    return Named.of(template.id(), template);
   }
 
   private static FrameworkReadResult read(PolicyTemplate template) {
@@ -74,19 +81,17 @@ class TemplateCatalogueTest {
     assertFalse(framework.businessUnitPosts().isEmpty());
   }
 
+  /** The templates share their examples, so they take the regions in turn. */
   static Stream<Arguments> templatesInRegions() {
-    return templates()
-        .flatMap(
-            policyTemplate ->
-                BankHolidays.regions().stream()
-                    .filter(
-                        region -> policyTemplate.parts().size() == 3 || region.equals(NEW.region()))
-                    .map(region -> Arguments.of(policyTemplate, region)));
+    List<PolicyTemplate> templates = TemplateCatalogue.all();
+    List<String> regions = BankHolidays.regions().stream().sorted().toList();
+    return IntStream.range(0, templates.size())
+        .mapToObj(i -> Arguments.of(named(templates.get(i)), regions.get(i % regions.size())));
   }
 
   @ParameterizedTest
   @MethodSource("templatesInRegions")
-  void passes_its_examples_in_every_region(PolicyTemplate template, String region) {
+  void passes_its_examples(PolicyTemplate template, String region) {
     TemplateParameters templateParameters =
         new TemplateParameters(NEW.partnership(), NEW.name(), region, NEW.from());
     Framework framework = read(template, templateParameters).framework().orElseThrow();
@@ -141,7 +146,8 @@ class TemplateCatalogueTest {
   @Test
   void exists_for_each_combination_of_parts_and_keeps_the_released_ids() {
     Map<Set<String>, String> ids =
-        templates().collect(Collectors.toMap(TemplateCatalogueTest::covers, PolicyTemplate::id));
+        TemplateCatalogue.all().stream()
+            .collect(Collectors.toMap(TemplateCatalogueTest::covers, PolicyTemplate::id));
     assertThat(ids)
         .hasSize(7)
         .containsEntry(Set.of("children"), "children")
@@ -198,7 +204,7 @@ class TemplateCatalogueTest {
   @ParameterizedTest
   @MethodSource("templates")
   void has_optional_referral_questions_for_the_front_sheet_of_a_pack(PolicyTemplate template) {
-    Framework framework = read(template).framework().orElseThrow();
+    Framework framework = template.framework();
 
     assertThat(framework.caseTypes().get(0).referral().questions())
         .filteredOn(question -> question.rule().isEmpty())

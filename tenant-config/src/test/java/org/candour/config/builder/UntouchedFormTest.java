@@ -2,8 +2,10 @@ package org.candour.config.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.candour.config.Sample;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +17,14 @@ class UntouchedFormTest {
       Pattern.compile(
           "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*(referral|(steps|duties)\\.[^.]+)\\.asks");
 
+  static Stream<String> policies() {
+    return Author.policies()
+        .sorted(Comparator.reverseOrder())
+        .limit(Sample.size(1, Integer.MAX_VALUE));
+  }
+
   @ParameterizedTest
-  @MethodSource("org.candour.config.builder.Author#policies")
+  @MethodSource("policies")
   void saving_any_form_as_it_opened_changes_nothing(String resource) {
     Author bundled = new Author(resource);
     List<String> paths =

@@ -95,7 +95,17 @@ class PolicyCommandTest {
     assertTrue(
         displayText.contains("There are no examples, neither below “examples” in " + sound),
         displayText);
-    file("examples.yaml", BundledFrameworks.examplesText(BundledFrameworks.example(), 1));
+    file(
+        "examples.yaml",
+        """
+        partnership: fenmoor
+        examples:
+          serious-harm:
+            name: Lasting harm on the moor meets the threshold
+            review: joint-review
+            facts: { died: no, lasting-harm: yes, place: moor, in-our-care: no }
+            then: { tests: { FM-E-01: yes } }
+        """);
     assertEquals(PolicyCommand.FINE, run("examples", sound), displayText);
     assertTrue(
         displayText.matches("(?s).*[1-9][0-9]* of [1-9][0-9]* examples pass\\.\\s*"), displayText);

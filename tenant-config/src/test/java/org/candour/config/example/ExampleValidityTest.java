@@ -28,7 +28,7 @@ class ExampleValidityTest {
   private static final int SAMPLE_EVERY = Boolean.getBoolean("candour.test.whole") ? 1 : 25;
 
   @ParameterizedTest
-  @MethodSource("org.candour.config.BundledFrameworks#partnerships")
+  @MethodSource("org.candour.config.Sample#partnerships")
   void now_and_around_its_deadlines(PartnershipId partnership) {
     BundledExamples bundled = BundledExamples.of(partnership);
     List<Example> examples = bundled.suite().all();

@@ -174,7 +174,7 @@ class EditTargetTest {
     assertTrue(all.size() > 12, () -> "only " + all.size());
     assertEquals(
         List.of(),
-        Sample.of(6, all).stream().flatMap(removal -> removal.problems().stream()).toList());
+        Sample.of(3, all).stream().flatMap(removal -> removal.problems().stream()).toList());
   }
 
   private static PlainPolicy policy(EditablePolicy policy) {

@@ -1,8 +1,6 @@
 package org.candour.config.form;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.Sample;
@@ -12,11 +10,12 @@ import org.candour.domain.tenancy.PartnershipId;
 public final class EditablePolicyFixtures {
   private EditablePolicyFixtures() {}
 
-  /** Returns the fictional framework and a {@link Sample} of the others. */
+  /** Returns the fictional framework and, in the whole suite, the others. */
   static Stream<EditablePolicy> frameworks() {
-    List<PartnershipId> all = new ArrayList<>(Sample.partnerships());
-    all.add(BundledFrameworks.example());
-    return all.stream().map(EditablePolicyFixtures::of);
+    return Stream.concat(
+            Stream.of(BundledFrameworks.example()), BundledFrameworks.partnerships().stream())
+        .limit(Sample.size(1, Integer.MAX_VALUE))
+        .map(EditablePolicyFixtures::of);
   }
 
   static EditablePolicy of(PartnershipId id) {

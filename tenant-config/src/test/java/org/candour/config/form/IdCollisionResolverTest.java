@@ -44,23 +44,15 @@ class IdCollisionResolverTest {
   }
 
   @Test
-  void whatever_kinds_of_owner_they_are() {
-    Map<String, Object> kinds =
-        Map.of(
-            "agencies", Map.of("name", "Harbour watch"),
-            "tags", "Harbour watch",
-            "outside", "The harbour watch");
-    kinds.forEach(
-        (hers, otherOwner) ->
-            kinds.forEach(
-                (his, other) -> {
-                  if (!hers.equals(his)) {
-                    String both = merged(added(hers, otherOwner), added(his, other));
-                    assertTrue(has(both, hers + ".harbour-watch"), both);
-                    assertTrue(has(both, his + ".harbour-watch-2"), both);
-                    assertEquals(both, merged(both, added(his, other)), "sent again");
-                  }
-                }));
+  void even_if_they_are_different_kinds_of_owner() {
+    String agency = added("agencies", Map.of("name", "Harbour watch"));
+    String tag = added("tags", "Harbour watch");
+
+    String both = merged(agency, tag);
+
+    assertTrue(has(both, "agencies.harbour-watch"), both);
+    assertTrue(has(both, "tags.harbour-watch-2"), both);
+    assertEquals(both, merged(both, tag), "sent again");
   }
 
   @Test

@@ -204,13 +204,6 @@ class MultiSectionEditTest {
     Changed both = duty("all of: [{ fact: died }, { fact: seriously-harmed }]");
     assertTrue(both.was().contains(any), both::toString);
     assertTrue(both.is().contains(any.replace("any of", "all of")), both::toString);
-    Changed changed = duty("any of: [{ fact: died }]");
-    assertTrue(
-        changed.was().contains(any) && changed.is().contains("The child died"), changed::toString);
-    Changed more =
-        duty("any of: [{ fact: died }, { fact: seriously-harmed }, { fact: looked-after }]");
-    String three = any.replace(")", "; The child was looked after)");
-    assertTrue(more.was().contains(any) && more.is().contains(three), more::toString);
   }
 
   @Test

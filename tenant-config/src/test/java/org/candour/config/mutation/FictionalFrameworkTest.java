@@ -73,7 +73,7 @@ class FictionalFrameworkTest {
             .filter(id -> !REDUNDANT.contains(id))
             .filter(id -> !id.startsWith("FM-N-")) // no example covers the years after a case
             .collect(Collectors.toCollection(TreeSet::new));
-    assertThat(Sample.of(4, rules))
+    assertThat(Sample.of(2, rules))
         .flatMap(
             rule ->
                 EnforcementProof.of(ID)

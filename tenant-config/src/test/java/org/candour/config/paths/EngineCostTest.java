@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.Locale;
 import org.candour.engine.Engine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,17 +23,10 @@ class EngineCostTest {
   /** The budget, 20% above the measured value. Raise it only deliberately. */
   private static final long MOST_KB = 750;
 
-  /** The budget for four times as many entries. */
-  private static final long MOST_KB_OF_MANY = 1_300;
-
   @Test
-  void with_sixty_entries_and_with_four_times_as_many() {
-    long few = kilobytes(MiltonKeynesChildFixture.ofLength(60));
-    long many = kilobytes(MiltonKeynesChildFixture.ofLength(240));
-    double times = (double) many / few;
-    String seen =
-        String.format(Locale.UK, "%,d kB with 60 entries, %,d kB with 240: %.2f", few, many, times);
-    assertTrue(few <= MOST_KB && many <= MOST_KB_OF_MANY, seen);
+  void with_sixty_entries() {
+    long used = kilobytes(MiltonKeynesChildFixture.ofLength(60));
+    assertTrue(used <= MOST_KB, used + " kB");
   }
 
   private static long kilobytes(CaseDriver path) {

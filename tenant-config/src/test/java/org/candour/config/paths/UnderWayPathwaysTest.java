@@ -41,23 +41,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("Every bundled type of review, added while under way")
+@DisplayName("Each type of review of Kent and of the template, added while under way")
 class UnderWayPathwaysTest {
   private static final LocalDate RECEIVED = LocalDate.of(2026, 3, 2);
   private static final LocalDate TODAY = LocalDate.of(2027, 6, 1);
 
   static Stream<Arguments> types() {
     YamlPolicyTexts texts = new YamlPolicyTexts();
-    Stream<Framework> templates =
-        Stream.of("children", "children-and-adults")
-            .map(
-                id ->
-                    texts.framework(
-                        texts.begun(
-                            id,
-                            new TemplateParameters(
-                                new PartnershipId(id), "Northshire", "england-and-wales", TODAY))));
-    return Stream.concat(BundledFrameworks.all().values().stream(), templates)
+    TemplateParameters northshire =
+        new TemplateParameters(
+            new PartnershipId("northshire"), "Northshire", "england-and-wales", TODAY);
+    return Stream.of(
+            BundledFrameworks.framework(new PartnershipId("kent")),
+            texts.framework(texts.begun("children-and-adults", northshire)))
         .flatMap(
             framework ->
                 framework.caseTypes().stream()

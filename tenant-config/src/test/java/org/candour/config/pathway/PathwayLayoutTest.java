@@ -3,8 +3,13 @@ package org.candour.config.pathway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.common.policytext.PolicyTemplate;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.TemplateCatalogue;
 import org.candour.config.UploadContext;
 import org.candour.config.builder.Author;
 import org.candour.config.calendar.BankHolidays;
@@ -16,8 +21,6 @@ import org.candour.domain.pathway.PathwayLayout.Tier;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class PathwayLayoutTest {
   private static final LocalDate MONDAY = LocalDate.of(2026, 6, 1);
@@ -57,10 +60,17 @@ class PathwayLayoutTest {
         .collect(Collectors.joining(" "));
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.config.builder.Author#policies")
-  void every_step_of_every_review_type_is_placed_once(String resource) {
-    for (ReviewType review : new Author(resource).framework().pathways()) {
+  @Test
+  void every_step_of_every_bundled_review_type_is_placed_once() {
+    List<ReviewType> reviews =
+        Stream.concat(
+                BundledFrameworks.all().values().stream(),
+                TemplateCatalogue.all().stream().map(PolicyTemplate::framework))
+            .flatMap(framework -> framework.pathways().stream())
+            .toList();
+
+    assertThat(reviews).isNotEmpty();
+    for (ReviewType review : reviews) {
       assertThat(PathwayLayout.of(review).steps())
           .extracting(Step::id)
           .containsExactlyInAnyOrderElementsOf(review.byId().keySet());

@@ -19,6 +19,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,10 +27,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A policy in plain English")
 class PlainPolicyTest {
-  static Stream<Framework> frameworks() throws IOException {
+  /** Without a name, JUnit would print the whole framework for each test. */
+  static Stream<Named<Framework>> frameworks() throws IOException {
     try (var in = PlainPolicyTest.class.getResourceAsStream("/every-key.yaml")) {
       Framework every = new FrameworkReader().read(in.readAllBytes()).framework().orElseThrow();
-      return Stream.concat(BundledFrameworks.all().values().stream(), Stream.of(every));
+      return Stream.concat(BundledFrameworks.all().values().stream(), Stream.of(every))
+          .map(framework -> Named.of(framework.name(), framework));
     }
   }
 

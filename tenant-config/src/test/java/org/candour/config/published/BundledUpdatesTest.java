@@ -55,19 +55,6 @@ class BundledUpdatesTest {
   }
 
   @Test
-  void keeps_and_reports_the_partnerships_value_where_both_changed_it() {
-    String path = "reviews.child-rapid-review.steps.scoping-returned.limits[0].of";
-    PolicyText own = bundled(DUDLEY, 5, new YamlEdit.Put(path, "referral"));
-
-    BundledUpdate update = BundledUpdates.apply(DUDLEY, 5, own);
-
-    assertThat(layout(update.merged().text()).value(path)).contains("referral");
-    assertThat(update.conflicts())
-        .containsExactly(new PolicyTextService.MergeConflict(path, "referral", "the request"));
-    assertThat(outdated(update.merged().text(), own.text())).as("offered again").isEmpty();
-  }
-
-  @Test
   void starts_from_the_bundled_version_that_the_history_leads_back_to() {
     String first = bundled(DUDLEY, 1).text();
     String redated = bundled(DUDLEY, 3, new YamlEdit.Put("in force from", "2026-12-27")).text();

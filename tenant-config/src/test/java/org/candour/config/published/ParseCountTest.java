@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A policy text is parsed once")
 class ParseCountTest {
-  private static final PartnershipId PARTNERSHIP = new PartnershipId("mk-together");
+  private static final PartnershipId PARTNERSHIP = new PartnershipId("fenmoor");
   private static final LocalDate TODAY = LocalDate.of(2027, 2, 10);
   private static final UploadContext UPLOAD = UploadContext.to(PARTNERSHIP, TODAY);
 
@@ -51,9 +51,9 @@ class ParseCountTest {
 
   @Test
   void but_is_checked_for_each_partnership_and_date() {
-    String text = PolicyFixtures.bundled("fenmoor").text() + "to be reviewed by: " + TODAY + "\n";
+    String text = published + "to be reviewed by: " + TODAY + "\n";
 
-    ParsedDraft foreign = ParsedDraft.of(text, UPLOAD);
+    ParsedDraft foreign = ParsedDraft.of(text, UploadContext.to(new PartnershipId("kent"), TODAY));
     ParsedDraft late = ParsedDraft.of(text, UploadContext.on(TODAY.plusDays(1)));
     ParsedDraft current = ParsedDraft.of(text, UploadContext.on(TODAY));
 

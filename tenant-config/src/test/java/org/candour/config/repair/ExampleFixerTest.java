@@ -4,11 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.ExampleRemoval;
@@ -22,13 +18,32 @@ import org.junit.jupiter.api.Test;
 
 class ExampleFixerTest {
   private static final String TEXT = EditablePolicyFixtures.of("fenmoor").yaml();
-
-  private static String examples() throws IOException {
-    try (InputStream in =
-        ExampleFixerTest.class.getResourceAsStream("/frameworks/fenmoor/examples.yaml")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-    }
-  }
+  private static final String EXAMPLES =
+      """
+      partnership: fenmoor
+      examples:
+        referred:
+          name: A case is known on Monday 22 June 2026 and is to be decided by 20 July
+          rules: [FM-F-02, FM-H-01]
+          review: joint-review
+          facts: { known-on: 2026-06-22 09:00, harmed-on: 2026-06-20, died: yes, lasting-harm: no, place: moor }
+          when: { at: 2026-06-23 10:00, by: schools, refer: joint-review }
+          then: { due: { FM-H-01: 2026-07-20 } }
+        acknowledged:
+          name: The referral is acknowledged
+          from: referred
+          when: { at: 2026-06-24 09:00, do: acknowledged }
+          then: { steps: { accepted: open } }
+        to-review:
+          name: The Case Committee decides on a Joint Review
+          from: acknowledged
+          when: { at: 2026-07-15 10:00, decide: accepted, option: review, present: [case-committee/county, case-committee/police, case-committee/health] }
+          then: { steps: { accepted: met } }
+        afterwards:
+          name: The panels can start
+          from: to-review
+          then: { steps: { harm-findings: open } }
+      """;
 
   private static Framework framework(String text) {
     return ParsedDraft.of(text, UploadContext.unknown()).framework().orElseThrow();
@@ -44,9 +59,9 @@ class ExampleFixerTest {
         DraftExampleRunner.of(framework, examples).failing(), changed);
   }
 
-  /** One quorum requires an extra member, and many examples include such a meeting. */
+  /** One quorum requires an extra member, and two examples include such a meeting. */
   @Test
-  void theMissingMemberIsAddedToAllAffectedMeetings() throws IOException {
+  void theMissingMemberIsAddedToAllAffectedMeetings() {
     Framework stricter =
         framework(
             TEXT.replace(
@@ -62,32 +77,24 @@ class ExampleFixerTest {
                       level: refuse
                       at least: 4\
                 """));
-    List<FailingExampleGroup> before = failing(stricter, examples());
+    List<FailingExampleGroup> before = failing(stricter, EXAMPLES);
     FailingExampleGroup group =
         before.stream()
             .filter(failingExampleGroup -> failingExampleGroup.rule().equals("FM-C-03"))
             .findFirst()
             .orElseThrow();
-    String mended = new ExampleFixer(stricter, examples()).addMissingAttendees(group);
+    String mended = new ExampleFixer(stricter, EXAMPLES).addMissingAttendees(group);
     assertTrue(mended.contains("case-committee/health, case-committee/wider]"), mended);
-    // one of the four has an interest there, so adding an attendee does not help
-    List<String> left =
-        failing(stricter, mended).stream()
-            .filter(failingExampleGroup -> failingExampleGroup.rule().equals("FM-C-03"))
-            .flatMap(failingExampleGroup -> failingExampleGroup.results().stream())
-            .map(ExampleResult::name)
-            .distinct()
-            .toList();
-    assertTrue(group.results().size() > 50 && left.size() < 3, left::toString);
+    assertEquals(List.of(), failing(stricter, mended));
   }
 
   @Test
-  void theNewResultsAreWrittenIntoTheExamples() throws IOException {
+  void theNewResultsAreWrittenIntoTheExamples() {
     Framework longer =
         framework(TEXT.replace("within: 20 working days", "within: 21 working days"));
-    List<FailingExampleGroup> groups = failing(longer, examples());
+    List<FailingExampleGroup> groups = failing(longer, EXAMPLES);
     assertFalse(groups.isEmpty());
-    String mended = examples();
+    String mended = EXAMPLES;
     for (FailingExampleGroup group : groups) {
       mended = new ExampleFixer(longer, mended).acceptOutcomes(group);
     }
@@ -100,11 +107,11 @@ class ExampleFixerTest {
    * contradict that.
    */
   @Test
-  void updatedExpectationsKeepTheTitlesTrue() throws IOException {
+  void updatedExpectationsKeepTheTitlesTrue() {
     Framework longer =
         framework(TEXT.replace("within: 20 working days", "within: 21 working days"));
     FailingExampleGroup group =
-        failing(longer, examples(), List.of("FM-H-01")).stream()
+        failing(longer, EXAMPLES, List.of("FM-H-01")).stream()
             .filter(
                 failingExampleGroup ->
                     failingExampleGroup.results().stream()
@@ -112,7 +119,7 @@ class ExampleFixerTest {
             .findFirst()
             .orElseThrow();
     assertEquals("FM-H-01", group.rule());
-    String mended = new ExampleFixer(longer, examples()).acceptOutcomes(group);
+    String mended = new ExampleFixer(longer, EXAMPLES).acceptOutcomes(group);
     for (ExampleResult exampleResult : group.acceptable()) {
       assertTrue(mended.contains(ExampleTitles.updatedTitle(exampleResult)), exampleResult.name());
     }
