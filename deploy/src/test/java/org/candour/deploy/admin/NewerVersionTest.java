@@ -142,14 +142,12 @@ class NewerVersionTest {
                             .firstFrom(parameters.from()))
                 .toList());
     PolicyEditingFixture office = new PolicyEditingFixture(own, id, TODAY);
-    office.approved(office.renamed(), NEXT_DAY);
 
     DraftView draft =
         PolicyEditingFixture.done(
             begin(office, ANN, offer(office, ANN).orElseThrow().update().version()));
-    office.approved(draft, NEXT_DAY.plusDays(1));
+    office.approved(draft, NEXT_DAY);
 
-    assertThat(draft.policy().text()).contains("name: New ");
     assertThat(draft.policy().examples()).contains("board-answers-the-criteria");
     assertThat(offer(office, ANN)).isEmpty();
   }

@@ -56,9 +56,7 @@ class PolicyApprovalTest {
 
   @Test
   void by_a_draft_that_a_second_person_approves_and_that_takes_effect_on_its_date() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.open(
-            own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
+    PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView draft = office.renamed();
     assertFalse(draft.newest().changes().isEmpty(), "told in sentences");
     VersionView waits = done(office.sent(draft, TOMORROW));

@@ -86,8 +86,8 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
     }
   }
 
-  private static PolicyEditingFixture begun(
-      InstallationFixture own, String partnership, String template) {
+  /** The same, from this text. */
+  static PolicyEditingFixture begun(InstallationFixture own, String partnership, String template) {
     PolicyEditingFixture office =
         new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
     LocalDate today = LondonTime.dayOf(TODAY);

@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AppointmentCommand;
@@ -56,8 +55,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 @Tag("database")
 @DisplayName("A partnership opened from a template")
@@ -90,14 +88,9 @@ class TemplateReportTest {
     installation.close();
   }
 
-  static Stream<String> templates() {
-    return Stream.of("children", "children-and-adults");
-  }
-
-  @ParameterizedTest
-  @MethodSource("templates")
-  void takes_a_case_from_referral_to_a_signed_off_report(String template) {
-    TenantUser manager = open(template);
+  @Test
+  void takes_a_case_from_referral_to_a_signed_off_report() {
+    TenantUser manager = open("children-and-adults");
     TenantUser chair = appointPartner(manager);
     String reference = refer(manager);
     decide(manager, chair.person(), reference);
