@@ -77,15 +77,8 @@ class AuditReportTest {
   @BeforeAll
   static void seed() throws Exception {
     original = new DemoFixture(InstallationFixture.create(), DemoFixture.START);
-    assertThat(
-            DemoPeopleFixture.open(
-                    original.installation,
-                    original.casework,
-                    original.clock,
-                    "dudley",
-                    "mk-together")
-                .addAudits())
-        .isEmpty();
+    DemoPeopleFixture.copyInto(original.installation, "dudley", "mk-together");
+    assertThat(original.seeder.addAudits()).isEmpty();
   }
 
   @BeforeEach

@@ -112,7 +112,7 @@ public final class DemoFixture implements AutoCloseable {
         .isEmpty();
   }
 
-  private static synchronized TestDatabase originalWith(String... partnerships) throws Exception {
+  static synchronized TestDatabase originalWith(String... partnerships) throws Exception {
     if (original == null) {
       original = InstallationFixture.create(); // never closed, so that no test reuses it
     }

@@ -51,7 +51,10 @@ import org.candour.proof.TreeHeadDirectory;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Test fixture: the demo's people, without its cases, and a way to run lines of a demo script. */
+/**
+ * Test fixture: the demo's people, with or without its cases, and a way to run lines of a demo
+ * script.
+ */
 public final class LearningFixture implements AutoCloseable {
   public static final String REVIEW = "review-1";
 
@@ -104,9 +107,8 @@ public final class LearningFixture implements AutoCloseable {
   }
 
   /** Opens a bundled partnership, in which these people have an email address. */
-  public void open(TenantUser manager, String... reachable) {
-    provisioner.open(manager.partnership());
-    seeder.addPeople(manager.partnership());
+  public void open(TenantUser manager, String... reachable) throws Exception {
+    DemoPeopleFixture.copyInto(installation, manager.partnership().value());
     for (String person : reachable) {
       DemoScriptRunner.requireSuccess(
           casework
@@ -117,6 +119,18 @@ public final class LearningFixture implements AutoCloseable {
                       new PersonId(person), person, Optional.of(person + "@example.org")),
                   CommandOptions.now()));
     }
+  }
+
+  /** Opens a bundled partnership with all its demo cases. */
+  public void openWithCases(TenantUser manager) throws Exception {
+    String partnership = manager.partnership().value();
+    installation.database().copyFrom(DemoFixture.originalWith(partnership), List.of(partnership));
+    pass(Duration.ofMinutes(10)); // until after they were seeded
+  }
+
+  /** Returns the reference of the case about one person. */
+  public String caseOf(TenantUser manager, String name) {
+    return casework.lists().find(manager, name, 1).rows().get(0).reference();
   }
 
   /** Runs script lines as this user, unless a line names another. Returns the case's reference. */

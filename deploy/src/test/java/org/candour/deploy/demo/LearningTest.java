@@ -85,7 +85,7 @@ class LearningTest {
     fixture = new LearningFixture();
     casework = fixture.casework;
     fixture.open(MANAGER, "peter-lowe", "jo-stanton");
-    fixture.open(MK_MANAGER);
+    fixture.openWithCases(MK_MANAGER);
   }
 
   @AfterAll
@@ -138,7 +138,6 @@ class LearningTest {
 
   @Test
   void a_new_finding_shows_earlier_ones_with_what_was_done_and_whether_it_worked() {
-    fixture.demoCase(MK_MANAGER, "Edith Varley");
     fixture.run(
         MK_MANAGER,
         """
@@ -188,7 +187,7 @@ class LearningTest {
                               List.of(imported))));
               return true;
             });
-    String third = fixture.demoCase(MK_MANAGER, "Theo Ashworth");
+    String third = fixture.caseOf(MK_MANAGER, "Theo Ashworth");
 
     EarlierLearning earlier =
         done(execute(
@@ -386,7 +385,7 @@ class LearningTest {
 
   @Test
   void the_review_group_sends_the_bulletin_of_a_concluded_review() {
-    String reference = fixture.demoCase(MK_MANAGER, "Maureen Oakes");
+    String reference = fixture.caseOf(MK_MANAGER, "Maureen Oakes");
     fixture.run(
         user("mk-together", "susan-bright"),
         """
@@ -407,8 +406,9 @@ class LearningTest {
         .extracting(SharedLearning::title)
         .containsExactly("When care ends");
     assertThat(fixture.publicPage.site(MK_MANAGER.partnership()).orElseThrow().releases())
+        .noneMatch(release -> release.title().equals("When care ends"))
         .extracting(ReleaseRow::themes)
-        .containsExactly(List.of("self-neglect", "coordination"));
+        .containsOnlyOnce(List.of("self-neglect", "coordination"));
   }
 
   @Test
@@ -473,7 +473,7 @@ class LearningTest {
     "kent, diane-whitlock, colm-rafferty"
   })
   void every_partnership_can_record_good_practice_teach_it_and_send_a_bulletin(
-      String partnership, String person, String checker) {
+      String partnership, String person, String checker) throws Exception {
     TenantUser manager = user(partnership, person);
     if (!manager.equals(MK_MANAGER)) {
       fixture.open(manager);

@@ -47,7 +47,7 @@ final class ReportingFixture implements AutoCloseable {
     attachments = demo.attachments;
     publications = demo.publications;
     publicPage = demo.publicPage;
-    DemoPeopleFixture.open(installation, casework, demo.clock, withPeople);
+    DemoPeopleFixture.copyInto(installation, withPeople);
   }
 
   static TenantUser user(String partnership, String person) {

@@ -78,8 +78,7 @@ class ReviewerAppointmentTest {
   @BeforeAll
   static void start() throws Exception {
     original = new DemoFixture(InstallationFixture.create(), START);
-    original.provisioner.open(MK);
-    original.seeder.addPeople(MK);
+    DemoPeopleFixture.copyInto(original.installation, MK.value());
     appointed = runScript(original, line -> true);
   }
 
@@ -208,7 +207,7 @@ class ReviewerAppointmentTest {
   }
 
   @Test
-  void the_reviewer_reads_this_review_and_no_other() {
+  void the_reviewer_reads_this_review_and_no_other_until_appointed_to_it() {
     assertThat(casework.cases().view(REVIEWER, reference).orElseThrow().reads(REVIEW)).isTrue();
     assertThat(listedFor(REVIEWER)).containsExactly(reference);
     Caller caller = casework.partnerships().resolveCaller(REVIEWER).orElseThrow();
@@ -218,6 +217,7 @@ class ReviewerAppointmentTest {
     reference = reviewWithoutCandidates();
     assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
     assertThat(listedFor(REVIEWER)).isEmpty();
+    a_step_ticked_by_an_older_client_is_a_gap_until_a_reviewer_is_named();
   }
 
   @Test
@@ -388,9 +388,7 @@ class ReviewerAppointmentTest {
     assertThat(review(MANAGER).reviewers()).hasSize(1);
   }
 
-  @Test
-  void an_older_client_completes_the_step_without_a_name_and_the_gap_is_shown_until_there_is_one() {
-    reference = reviewWithoutCandidates();
+  private void a_step_ticked_by_an_older_client_is_a_gap_until_a_reviewer_is_named() {
     ProgressCommand.DoStep tick =
         new ProgressCommand.DoStep(
             REVIEW,

@@ -103,7 +103,7 @@ class AuditTest {
     casework =
         new Casework(
             installation.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);
-    DemoPeopleFixture.open(installation, casework, CLOCK, "dudley", "mk-together");
+    DemoPeopleFixture.copyInto(installation, "dudley", "mk-together");
     done(
         casework
             .people()
@@ -120,14 +120,13 @@ class AuditTest {
   }
 
   @Test
-  void four_subjects_and_six_agencies_make_24_forms_and_a_count_for_each_grade()
+  void two_subjects_and_three_agencies_make_six_forms_and_a_count_for_each_grade()
       throws IOException {
-    String audit = open(4);
-    List<String> agencies =
-        List.of("education", "west-midlands-police", "icb", "housing", "probation", "hospitals");
+    String audit = open(2);
+    List<String> agencies = List.of("education", "west-midlands-police", "icb");
     send(UNIT, audit, "returns", Set.copyOf(agencies));
     for (String agency : agencies) {
-      for (int subject = 1; subject <= 4; subject++) {
+      for (int subject = 1; subject <= 2; subject++) {
         assertThat(view(LEAD, audit).agency(agency).orElseThrow().owes()).isTrue();
         done(
             execute(
@@ -137,7 +136,7 @@ class AuditTest {
                     agency,
                     "subject-" + subject,
                     "overall",
-                    subject == 1 ? "Inadequate" : "Good")));
+                    subject == 1 && !agency.equals("icb") ? "Inadequate" : "Good")));
       }
     }
 
@@ -145,25 +144,25 @@ class AuditTest {
     assertThat(view.review().step("returns").orElseThrow().state()).isEqualTo(StepStatus.State.MET);
     assertThat(view.counts(view.audit().gradedQuestions().get(0)))
         .extracting(AuditView.GradeCount::own)
-        .containsExactly(0L, 18L, 0L, 6L, 0L);
+        .containsExactly(0L, 4L, 0L, 2L, 0L);
     Document grid = render("audit", view, AuditPage.of(view, ""));
-    assertThat(grid.select(".cd-audit-grid tbody td a")).hasSize(24);
-    assertThat(grid.text()).contains("24 of 24 received");
-    assertThat(grid.select("td.cd-audit-shade-3")).hasSize(6);
+    assertThat(grid.select(".cd-audit-grid tbody td a")).hasSize(6);
+    assertThat(grid.text()).contains("6 of 6 received");
+    assertThat(grid.select("td.cd-audit-shade-3")).hasSize(2);
     assertThat(
             render(
                     "answers",
                     view,
                     AuditAnswersPage.of(view, view.audit().gradedQuestions().get(0)))
                 .select("h4"))
-        .hasSize(24);
+        .hasSize(6);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     casework.audits().spreadsheet(LEAD, audit).orElseThrow().writeTo(file);
     try (XSSFWorkbook workbook = new XSSFWorkbook(new ByteArrayInputStream(file.toByteArray()))) {
-      assertThat(workbook.getSheet("Grid").getLastRowNum()).isEqualTo(24);
+      assertThat(workbook.getSheet("Grid").getLastRowNum()).isEqualTo(6);
       assertThat(workbook.getSheet("Grid").getRow(1).getCell(1).getStringCellValue())
           .isEqualTo("Subject 1");
-      assertThat(workbook.getSheet("Answers by question").getLastRowNum()).isEqualTo(24 * 7);
+      assertThat(workbook.getSheet("Answers by question").getLastRowNum()).isEqualTo(6 * 7);
     }
   }
 

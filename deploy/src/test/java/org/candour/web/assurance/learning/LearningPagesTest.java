@@ -48,10 +48,9 @@ class LearningPagesTest {
   static void start() throws Exception {
     fixture = new LearningFixture();
     casework = fixture.casework;
-    fixture.open(MANAGER);
+    fixture.openWithCases(MANAGER);
     schoolBeganWithLearning = casework.learning().hasAny(SCHOOL);
-    fixture.demoCase(MANAGER, "Doreen Ashcroft");
-    review = fixture.demoCase(MANAGER, "Kenneth Bolam");
+    review = fixture.caseOf(MANAGER, "Kenneth Bolam");
     assertThat(fixture.demoLearning(MANAGER)).isEmpty();
     course = "COURSE-2026-0001";
   }
