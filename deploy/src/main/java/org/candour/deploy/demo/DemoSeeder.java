@@ -206,15 +206,9 @@ public class DemoSeeder {
   }
 
   /**
-   * Adds findings, bulletins, events and courses to the seeded partnerships. Returns a reason for
-   * each script that stopped early.
+   * Adds findings, bulletins, events and courses to a seeded partnership. Returns a reason for each
+   * script that stopped early.
    */
-  public List<String> addLearning() {
-    return provisioner.bundled().stream()
-        .flatMap(partnership -> addLearning(partnership).stream())
-        .toList();
-  }
-
   List<String> addLearning(PartnershipId partnership) {
     return runScripts(partnership, DemoDataFiles.read("learning").path(partnership.value()));
   }

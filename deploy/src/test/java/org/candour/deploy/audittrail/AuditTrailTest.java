@@ -150,22 +150,21 @@ class AuditTrailTest {
         cases++;
         for (JournalEntry entry :
             casework.cases().view(user, row.reference()).orElseThrow().history()) {
-          Optional<CaseExportService.Download> proof =
-              exports.ofDecision(user, row.reference(), entry.sequence());
-          boolean decides =
-              entry.event() instanceof DecisionEvent.DecisionMade
-                  || entry.event() instanceof DecisionEvent.DisagreementSettled;
-          assertEquals(decides, proof.isPresent(), row.reference() + " " + entry.sequence());
-          if (decides) {
-            decisions++;
-            assertEquals(List.of(), ground.check(proof.get(), user.partnership()).faults());
+          if (!(entry.event() instanceof DecisionEvent.DecisionMade
+              || entry.event() instanceof DecisionEvent.DisagreementSettled)) {
+            continue;
           }
+          decisions++;
+          CaseExportService.Download proof =
+              exports.ofDecision(user, row.reference(), entry.sequence()).orElseThrow();
+          VerificationReport proved = ground.check(proof, user.partnership());
+          assertEquals(List.of(), proved.faults());
           if (entry.event() instanceof DecisionEvent.DecisionMade made
               && made.sitting().isPresent()) {
             byBodies++;
-            String found = String.join("\n", ground.check(proof.get(), user.partnership()).found());
+            String found = String.join("\n", proved.found());
             assertTrue(found.contains("matches the arrivals recorded"), found);
-            String summary = DemoStoreFixture.file(proof.get(), "summary.txt");
+            String summary = DemoStoreFixture.file(proof, "summary.txt");
             for (String message :
                 List.of("Decided: ", "Present: ", "Votes: ", "Case details at the time", "Rule ")) {
               assertTrue(summary.contains(message), message + " in\n" + summary);

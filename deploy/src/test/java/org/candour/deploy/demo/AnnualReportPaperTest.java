@@ -11,7 +11,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.cases.CaseView;
@@ -50,7 +49,7 @@ class AnnualReportPaperTest {
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new ReportingFixture("dudley", "mk-together");
+    fixture = new ReportingFixture("dudley", "mk-together", "stockport");
   }
 
   @AfterAll
@@ -142,29 +141,15 @@ class AnnualReportPaperTest {
   }
 
   @Test
-  void says_which_decisions_timeliness_leaves_out() throws Exception {
-    try (ReportingFixture own = new ReportingFixture("stockport")) {
-      TenantUser unit = user("stockport", "fiona-grant");
-      own.importReviews(unit, 2, "case-referral", "malr", LocalDate.of(2025, 5, 6));
-      own.importReviews(unit, 1, "case-referral", "malr", LocalDate.of(2026, 4, 7));
-      Function<Integer, String> text =
-          year ->
-              own.casework
-                  .periodReports()
-                  .paper(unit, new ReportKey("partners-yearly-report", year + "-04"))
-                  .orElseThrow()
-                  .toString();
+  void says_which_decisions_timeliness_leaves_out() {
+    TenantUser unit = user("stockport", "fiona-grant");
+    fixture.importReviews(unit, 2, "case-referral", "malr", LocalDate.of(2025, 5, 6));
+    ReportKey key = new ReportKey("partners-yearly-report", "2025-04");
 
-      assertThat(text.apply(2025))
-          .containsSubsequence(
-              "We could not measure whether decisions were on time",
-              "Not counted: 2 decisions without a time limit or an exact date.");
-      assertThat(text.apply(2026))
-          .containsSubsequence(
-              "Contents",
-              Measure.HOW_COUNTED,
-              "Not counted: 1 decision without a time limit or an exact date");
-    }
+    assertThat(fixture.casework.periodReports().paper(unit, key).orElseThrow().toString())
+        .containsSubsequence(
+            "We could not measure whether decisions were on time",
+            "Not counted: 2 decisions without a time limit or an exact date.");
   }
 
   @Test

@@ -115,6 +115,7 @@ class ChallengeTest {
     done(answer(AUTHOR));
     assertThat(tasks(AUTHOR)).isZero();
     done(send(AUTHOR, NOW));
+    is_shown_once_on_the_matters_page_with_its_answer();
     done(execute(SCRUTINEER, PASS));
   }
 
@@ -235,12 +236,7 @@ class ChallengeTest {
         done(casework.matters().open(UNIT, "annual-safeguarding-report", answers, NOW)).reference();
   }
 
-  @Test
-  void is_shown_once_on_the_matters_page_with_its_answer() {
-    sendReportFor(2005);
-    done(execute(SCRUTINEER, SEND_BACK));
-    done(answer(AUTHOR));
-    done(send(AUTHOR, NOW));
+  private void is_shown_once_on_the_matters_page_with_its_answer() {
     CaseView view = casework.cases().view(UNIT, reference).orElseThrow();
     CasePage overview =
         new CaseOverviewBuilder(view)
@@ -265,7 +261,7 @@ class ChallengeTest {
         done(
             casework
                 .periodReports()
-                .execute(
+                .save(
                     section.canWrite() ? AUTHOR : SCRUTINEER,
                     key,
                     new PeriodReportCommand.WriteSection(section.id(), "Work went on.", 0),

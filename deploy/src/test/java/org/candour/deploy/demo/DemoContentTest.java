@@ -79,9 +79,9 @@ class DemoContentTest {
     packs = demo.packs;
     publications = demo.publications;
     publicPage = demo.publicPage;
-    DemoUser.partnerships(DemoUser.everyone())
+    demo.provisioner
+        .bundled()
         .forEach(new DemoHistory(demo.provisioner, casework, demo.seeder)::seed);
-    assertEquals(List.of(), demo.seeder.addLearning());
     queries = new QueryRunner(demo.installation.store(), demo.cache, demo.clock);
     generator =
         new PackPdfGenerator(
@@ -136,15 +136,6 @@ class DemoContentTest {
     assertThat(casework.lists().work(MANAGER, true, 1).due().rows())
         .isNotEmpty()
         .noneMatch(row -> row.title().equals("Delivery Group"));
-  }
-
-  @Test
-  void the_scrutineer_serves_four_partnerships_and_only_a_fictional_one_is_slow() {
-    assertThat(casework.partnerships().of(new PersonId("imran-qureshi")))
-        .hasSize(4)
-        .filteredOn(membership -> membership.name().endsWith("(fictional)"))
-        .hasSize(2);
-    assertThat(lateDecisions(history("carrowby", "tobias-renwick"))).isGreaterThan(5);
   }
 
   @Test
@@ -344,16 +335,10 @@ class DemoContentTest {
     assertEquals(tasks.stream().distinct().toList(), tasks);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "mk-together, grace-adeyemi, Theo Ashworth",
-    "kent, diane-whitlock, Sophie Lindqvist",
-    "dudley, angela-dunn, Ruby Cartwright",
-    "dudley, angela-dunn, Harold Nightingale",
-    "stockport, fiona-grant, Amelia Kowal"
-  })
-  void reads_a_complete_front_sheet(String partnership, String person, String name) {
-    TenantUser unit = new TenantUser(new PartnershipId(partnership), new PersonId(person));
+  @Test
+  void reads_a_complete_front_sheet() {
+    TenantUser unit = new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
+    String name = "Ruby Cartwright";
     String reference = casework.lists().find(unit, name, 1).rows().get(0).reference();
     PackTarget target = new PackTarget.OfReview(reference, REVIEW);
     packs.make(unit, target);

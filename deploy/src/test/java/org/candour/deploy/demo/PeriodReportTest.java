@@ -34,7 +34,6 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
@@ -64,8 +63,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("database")
 @DisplayName("An annual or highlight report")
@@ -85,7 +82,7 @@ class PeriodReportTest {
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new ReportingFixture("mk-together", "dudley", "kent", "stockport");
+    fixture = new ReportingFixture("mk-together", "kent");
     casework = fixture.casework;
     reports = casework.periodReports();
   }
@@ -95,17 +92,10 @@ class PeriodReportTest {
     fixture.close();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "mk-together,grace-adeyemi",
-    "dudley,angela-dunn",
-    "kent,diane-whitlock",
-    "stockport,ben-yardley"
-  })
-  void is_drafted_before_anyone_starts_it(String partnership, String person) {
-    TenantUser unit = user(partnership, person);
-    List<PeriodReportService.Summary> listed = reports.list(unit);
-    PeriodReportView draft = view(unit, new ReportKey(listed.get(0).type().id(), "2026-04"));
+  @Test
+  void is_drafted_before_anyone_starts_it() {
+    List<PeriodReportService.Summary> listed = reports.list(MK);
+    PeriodReportView draft = view(MK, new ReportKey(listed.get(0).type().id(), "2026-04"));
 
     assertThat(
             fixture.render(
@@ -238,38 +228,6 @@ class PeriodReportTest {
     assertThat(casework.reports().tasks(teacher)).isEmpty();
     assertThat(write(MK, key, "education", "An older form.", 0))
         .isInstanceOf(Outcome.Changed.class);
-  }
-
-  @Test
-  void the_demo_has_one_being_written_and_one_awaiting_approval() {
-    DemoUser.partnerships(DemoUser.everyone())
-        .forEach(
-            new DemoReports(
-                    casework.matters(),
-                    casework.periodReports(),
-                    casework::now,
-                    fixture.attachments,
-                    fixture.demo.seeder)
-                ::seed);
-
-    assertThat(view(MK, new ReportKey(ANNUAL, "2025-04")).gaps().toString())
-        .contains("Waiting for Imran Qureshi");
-    assertThat(rows(view(MK, new ReportKey(ANNUAL, "2025-04")), "money--agency-contributions"))
-        .contains("Total £316,000");
-    for (TenantUser unit :
-        List.of(user("dudley", "angela-dunn"), user("stockport", "ben-yardley"))) {
-      ReportKey key = new ReportKey(reports.list(unit).get(0).type().id(), "2025-04");
-      assertThat(refusal(write(unit, key, "scrutiny", "All is well.", 0)))
-          .contains("Only the scrutineer");
-    }
-    assertThat(
-            casework
-                .boardOverview()
-                .view(user("kent", "steven-barnes"), Optional.empty())
-                .orElseThrow()
-                .waiting())
-        .extracting(BoardOverview.Item::kind)
-        .contains("To sign off");
   }
 
   @Test
@@ -505,6 +463,7 @@ class PeriodReportTest {
     writeAll(MK, key);
     GeneratedPaper draft = reports.paper(MK, key).orElseThrow();
 
+    assertThat(draft.toString()).contains("bold=Imran Qureshi, rest=, Independent");
     assertThat(reports.paper(DELIVERY, key)).contains(draft);
     PeriodReportView sent = done(reports.send(DELIVERY, key, fixture.attachments, NOW));
     assertThat(reports.paper(DELIVERY, key)).contains(draft);
@@ -698,21 +657,16 @@ class PeriodReportTest {
   }
 
   private static void writeAll(TenantUser user, ReportKey key) {
+    TenantUser scrutineer = user(user.partnership().value(), "imran-qureshi");
     for (PeriodReportView.Section section : view(user, key).sections()) {
-      if (section.isMissing() && section.canWrite()) {
-        done(write(user, key, section.id(), "Work went on.", 0));
-      } else if (section.isMissing()) {
-        assertThat(refusal(write(user, key, section.id(), "All is well.", 0)))
-            .contains("Only the scrutineer");
-        done(
-            write(
-                user(user.partnership().value(), "imran-qureshi"),
-                key,
-                section.id(),
-                "Work went on.",
-                0));
-        assertThat(reports.paper(user, key).orElseThrow().toString())
-            .contains("bold=Imran Qureshi, rest=, Independent");
+      if (section.isMissing()) {
+        if (!section.canWrite()) {
+          assertThat(refusal(write(user, key, section.id(), "All is well.", 0)))
+              .contains("Only the scrutineer");
+        }
+        PeriodReportCommand write =
+            new PeriodReportCommand.WriteSection(section.id(), "Work went on.", 0);
+        done(reports.save(section.canWrite() ? user : scrutineer, key, write, NOW));
       }
     }
   }

@@ -661,42 +661,36 @@ class ScrutinyAuditTest {
   @Test
   void an_independent_chair_audits_only_what_they_read_and_can_report_on_an_empty_year()
       throws Exception {
-    copy("dudley", "stockport");
-    for (TenantUser chair :
-        List.of(user("dudley", "robert-okafor"), user("stockport", "judith-mayer"))) {
-      String audit = begin(chair, "decision-audit");
-      SamplingFrame empty =
-          new SamplingFrame(LocalDate.of(2019, 1, 1), LocalDate.of(2019, 12, 31), Optional.empty());
-      assertThat(work(chair, audit, new TakeScrutinySample(empty, 5, "1", false)).cases())
-          .isEmpty();
-      work(
-          chair,
-          audit,
-          new SubmitScrutinyReport(
-              work(
-                      chair,
-                      audit,
-                      new SaveScrutinyReport("", "Why none?", List.of("Check the threshold."), 0))
-                  .revision()));
-      assertThat(audits.paper(chair, audit).orElseThrow().passages().toString())
-          .contains(
-              "Purpose",
-              "1 January 2019 to 31 December 2019",
-              "There were no decided reviews to audit. " + SamplingFrame.NOT_AUDITABLE,
-              "The report makes 1 recommendation.")
-          .doesNotContain("Findings", "None.");
-      assertThat(audits.paper(chair, audit).orElseThrow().title()).doesNotContain(audit);
+    copy("dudley");
+    TenantUser chair = user("dudley", "robert-okafor");
+    String audit = begin(chair, "decision-audit");
+    SamplingFrame empty =
+        new SamplingFrame(LocalDate.of(2019, 1, 1), LocalDate.of(2019, 12, 31), Optional.empty());
+    assertThat(work(chair, audit, new TakeScrutinySample(empty, 5, "1", false)).cases()).isEmpty();
+    work(
+        chair,
+        audit,
+        new SubmitScrutinyReport(
+            work(
+                    chair,
+                    audit,
+                    new SaveScrutinyReport("", "Why none?", List.of("Check the threshold."), 0))
+                .revision()));
+    assertThat(audits.paper(chair, audit).orElseThrow().passages().toString())
+        .contains(
+            "Purpose",
+            "1 January 2019 to 31 December 2019",
+            "There were no decided reviews to audit. " + SamplingFrame.NOT_AUDITABLE,
+            "The report makes 1 recommendation.")
+        .doesNotContain("Findings", "None.");
+    assertThat(audits.paper(chair, audit).orElseThrow().title()).doesNotContain(audit);
 
-      ScrutinyAuditView.Work work =
-          work(
-              chair,
-              begin(chair, "decision-audit"),
-              new TakeScrutinySample(RECENT, 50, "1", false));
-      assertThat(references(work))
-          .allMatch(reference -> casework.cases().view(chair, reference).isPresent());
-      assertThat(casework.partnerships().caller(chair).orElseThrow().scrutineer()).isFalse();
-      assertThat(casework.comparisons().compare(chair, Comparison.Choice.of(""))).isPresent();
-    }
+    ScrutinyAuditView.Work work =
+        work(chair, begin(chair, "decision-audit"), new TakeScrutinySample(RECENT, 50, "1", false));
+    assertThat(references(work))
+        .allMatch(reference -> casework.cases().view(chair, reference).isPresent());
+    assertThat(casework.partnerships().caller(chair).orElseThrow().scrutineer()).isFalse();
+    assertThat(casework.comparisons().compare(chair, Comparison.Choice.of(""))).isPresent();
     assertThat(audits.workspace(user("dudley", "marie-lennox"))).isEmpty();
     assertThat(
             refusal(

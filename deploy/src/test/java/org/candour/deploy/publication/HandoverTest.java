@@ -89,19 +89,14 @@ class HandoverTest {
   }
 
   @Test
-  void a_member_reads_it_until_they_have_a_conflict_of_interest() {
-    passOn("", "");
-    assertThat(readBy("bea")).allMatch(text -> text.contains(TEXT));
-    onAccess("mo", new AccessCommand.DeclareConflict(new PersonId("bea"), "A neighbour."));
-    assertWithheldFrom("bea");
-  }
-
-  @Test
-  void reading_the_pack_is_entered_in_the_access_log() {
+  void a_member_reads_it_with_an_entry_in_the_access_log_until_they_have_a_conflict_of_interest() {
     passOn("", "");
     assertThat(accessLog()).doesNotContain("Bea");
     assertThat(review.packs.view(review.user("bea"), pack, 1)).isPresent();
     assertThat(accessLog()).contains("Bea");
+    assertThat(readBy("bea")).allMatch(text -> text.contains(TEXT));
+    onAccess("mo", new AccessCommand.DeclareConflict(new PersonId("bea"), "A neighbour."));
+    assertWithheldFrom("bea");
   }
 
   @Test
