@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.candour.config.BundledFrameworks;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
@@ -27,7 +28,8 @@ class ChangeSummaryTest {
   private record RewordedRule(PlainPolicy policy, Rule rule, List<Changed> changes) {
     /** Rewords the first rule that matches. */
     static RewordedRule where(BiPredicate<PlainPolicy, Rule> so) {
-      return EditablePolicyFixtures.frameworks()
+      return BundledFrameworks.partnerships().stream()
+          .map(EditablePolicyFixtures::of)
           .flatMap(
               editablePolicy -> {
                 PlainPolicy policy = read(editablePolicy.yaml());
