@@ -190,7 +190,7 @@ class IsolationIT {
         .openedBy(operator());
   }
 
-  /** Kent only stands in for routes about cases, so it names MK Together's drafts, not its own. */
+  /** Kent is used only for routes about cases, so it names MK Together's drafts, not its own. */
   private Map<String, String> sharedValues(String partnership) {
     String drafting = partnership.equals("kent") ? "mk-together" : partnership;
     Map<String, String> values =
