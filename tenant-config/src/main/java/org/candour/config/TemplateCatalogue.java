@@ -34,17 +34,12 @@ public final class TemplateCatalogue {
   private static final int NEWEST = FOLDER.newestVersion();
   private static final PolicyNode DECLARED = declarations(NEWEST);
   private static final Map<String, PolicyText> CURRENT = new ConcurrentHashMap<>();
+  private static final Map<String, Framework> FRAMEWORKS = new ConcurrentHashMap<>();
 
   private TemplateCatalogue() {}
 
-  /** A lazy holder. Templates are bundled and never change at run time. */
-  private static final class BundledTemplates {
-    static final List<PolicyTemplate> ALL =
-        ids().stream().map(TemplateCatalogue::template).toList();
-  }
-
   public static List<PolicyTemplate> all() {
-    return BundledTemplates.ALL;
+    return ids().stream().map(TemplateCatalogue::template).toList();
   }
 
   public static List<String> ids() {
@@ -66,7 +61,10 @@ public final class TemplateCatalogue {
             .map(part -> new PolicyTemplate.Part(part.key(), part.text("name"), part.text("says")))
             .toList();
     return new PolicyTemplate(
-        id, DECLARED.get("templates").get(id).text("name"), parts, read(current(id).text()));
+        id,
+        DECLARED.get("templates").get(id).text("name"),
+        parts,
+        () -> FRAMEWORKS.computeIfAbsent(id, key -> read(current(key).text())));
   }
 
   private static Stream<PolicyNode> parts(String template) {

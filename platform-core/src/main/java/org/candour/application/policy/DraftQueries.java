@@ -174,9 +174,10 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
         policyTemplate.name(),
         policyTemplate.message(),
         begun,
-        new PolicyText(
-            texts.begun(policyTemplate.id(), templateParameters).utf8(),
-            texts.examplesFromTemplate(policyTemplate.id(), templateParameters)));
+        () ->
+            new PolicyText(
+                texts.begun(policyTemplate.id(), templateParameters).utf8(),
+                texts.examplesFromTemplate(policyTemplate.id(), templateParameters)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.candour.application.policy;
 
+import java.util.function.Supplier;
 import org.candour.application.common.store.policy.PolicyText;
 
 /**
@@ -8,6 +9,11 @@ import org.candour.application.common.store.policy.PolicyText;
  *
  * @param message one sentence on whom the template is for
  * @param begun whether the partnership's policy was created from it
+ * @param text prepares the text, which a list of templates does not need
  */
 public record TemplateView(
-    String id, String name, String message, boolean begun, PolicyText policy) {}
+    String id, String name, String message, boolean begun, Supplier<PolicyText> text) {
+  public PolicyText policy() {
+    return text.get();
+  }
+}

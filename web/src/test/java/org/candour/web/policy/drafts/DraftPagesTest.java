@@ -78,7 +78,7 @@ class DraftPagesTest {
       new InheritedChanges(2, 3, LocalDate.of(2026, 3, 1), CHANGES);
 
   private static final TemplateView TEMPLATE =
-      new TemplateView("children", "The core", "For anybody.", true, new PolicyText("", ""));
+      new TemplateView("children", "The core", "For anybody.", true, () -> new PolicyText("", ""));
 
   private static final CasePageFixture SCENE = CasePageFixture.all().findFirst().orElseThrow();
 
