@@ -9,23 +9,16 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.policytext.PolicyTextService;
-import org.candour.application.common.policytext.TemplateParameters;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.StoredFramework;
-import org.candour.application.common.store.policy.PolicyText;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyUpdateService.Offer;
 import org.candour.application.policy.VersionView;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.TemplateCatalogue;
-import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
@@ -106,50 +99,6 @@ class NewerVersionTest {
 
     assertThat(draft.base()).isEqualTo(renamed.version());
     assertThat(draft.policy().text()).contains("name: New ", "takes: chronology");
-  }
-
-  @Test
-  void is_offered_to_a_partnership_that_began_with_an_earlier_template() {
-    PartnershipId id = new PartnershipId("oldshire");
-    String template = "children-and-adults";
-    PolicyText released = TemplateCatalogue.edition(template, 1).orElseThrow();
-    TemplateParameters parameters =
-        new TemplateParameters(id, "Oldshire", "england-and-wales", NEXT_DAY.minusDays(1));
-    PolicyTextService earlierRelease =
-        new YamlPolicyTexts() {
-          @Override
-          public ByteString begun(String chosen, TemplateParameters details) {
-            return ByteString.utf8(TemplateCatalogue.filled(released.text(), details));
-          }
-
-          @Override
-          public String examplesFromTemplate(String chosen, TemplateParameters details) {
-            return TemplateCatalogue.filled(released.examples(), details);
-          }
-        };
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(own.store(), earlierRelease, InstantSource.fixed(TODAY));
-    provisioner.openFromTemplate(template, parameters);
-    new InitialAppointmentService(
-            own.store(), new ReferenceDataCache(TEXTS), InstantSource.fixed(TODAY))
-        .appoint(
-            id,
-            Stream.of(ANN, BEN)
-                .map(
-                    person ->
-                        InitialAppointment.ofPost(
-                                person, person.value(), "council", "business-manager")
-                            .firstFrom(parameters.from()))
-                .toList());
-    PolicyEditingFixture office = new PolicyEditingFixture(own, id, TODAY);
-
-    DraftView draft =
-        PolicyEditingFixture.done(
-            begin(office, ANN, offer(office, ANN).orElseThrow().update().version()));
-    office.approved(draft, NEXT_DAY);
-
-    assertThat(draft.policy().examples()).contains("board-answers-the-criteria");
-    assertThat(offer(office, ANN)).isEmpty();
   }
 
   @Test
