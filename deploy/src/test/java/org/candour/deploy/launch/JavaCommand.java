@@ -13,15 +13,18 @@ public final class JavaCommand {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           // the default of 48 MB at this level fills up, and methods are then compiled repeatedly
-          "-XX:ReservedCodeCacheSize=160m",
+          "-XX:ReservedCodeCacheSize=240m",
+          // a growing code cache would otherwise cause full collections
+          "-XX:SweeperThreshold=100",
           // verifying the server's classes takes a fifth of each start
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote",
           // a small initial heap is collected dozens of times during startup
-          "-Xms768m",
+          "-Xms1280m",
+          "-XX:NewRatio=1",
           "-XX:+UseTransparentHugePages",
           "-XX:MetaspaceSize=256m",
-          "-Xmx768m");
+          "-Xmx1280m");
 
   /** JVM options for a service that answers enough requests to gain from the C2 JIT compiler. */
   public static final List<String> LONG_RUNNING =
