@@ -115,8 +115,10 @@ class ConfidentialityIT {
   }
 
   @AfterAll
-  void leaveDemo() {
-    CrawledDemo.leave(demo);
+  void stopOwnDemo() {
+    if (TestScope.WHOLE) {
+      demo.close();
+    }
   }
 
   private CanaryCase withSurveyComment(CanaryCase mk) {

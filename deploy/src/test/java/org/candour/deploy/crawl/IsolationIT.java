@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.deploy.crawl.OwnTenantCrawl.Tenant;
 import org.candour.deploy.launch.DemoSignInClient;
-import org.candour.deploy.launch.MailingDemo;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.TestScope;
 import org.junit.jupiter.api.AfterAll;
@@ -70,7 +69,6 @@ class IsolationIT {
               .toUpperCase(Locale.ROOT));
   private static final boolean WHOLE = DEPTH == Depth.WHOLE;
 
-  private Optional<MailingDemo> takenOver;
   private RunningService service;
   private DemoSignInClient door;
   private TenantTestData miltonKeynes;
@@ -92,15 +90,14 @@ class IsolationIT {
 
   @BeforeAll
   void make_something_of_everything_in_both() throws Exception {
-    takenOver = CrawledDemo.takeOver();
-    service = takenOver.map(MailingDemo::service).orElseGet(CrawledDemo::withoutMail);
+    service = CrawledDemo.forIsolation();
     logged = service.log().lines().collect(Collectors.toCollection(HashSet::new));
     createTestData(service.baseUrl());
   }
 
   @AfterAll
   void stop_the_service() {
-    takenOver.ifPresentOrElse(MailingDemo::close, service::close);
+    service.close();
   }
 
   void createTestData(URI address) throws Exception {
@@ -153,10 +150,21 @@ class IsolationIT {
     String partnership = home.records().partnership();
     TenantTestData forApi = made(partnership, true);
     TenantTestData forPages = made(partnership, true);
-    List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
+    List<CrawlEndpoint> routes =
+        each.fill(home, forApi, forPages, List.of(fallbacks), IsolationIT::needsControl);
     foundNowhere.putAll(each.foundNowhere());
     shared.clear(); // its writes may have discarded a draft or closed a sandbox
     return routes;
+  }
+
+  /**
+   * A write that names no record cannot be refused for a wrongly filled id. Its own request matters
+   * only to the depths that put foreign values in it.
+   */
+  private static boolean needsControl(CrawlEndpoint route) {
+    return DEPTH != Depth.ONCE
+        || route.method().equals("GET")
+        || route.path().stream().anyMatch(name -> !name.equals("partnership"));
   }
 
   private TenantTestData made(String partnership) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -67,7 +68,7 @@ final class OwnTenantCrawl {
   }
 
   /**
-   * Requests every route, and returns the routes with the forms that their pages show.
+   * Requests the chosen routes, and returns every route with the forms that their pages show.
    *
    * @param home the records that the returned forms are about; changed only as a last resort
    * @param forApi more records of that partnership, which API operations may change
@@ -75,9 +76,17 @@ final class OwnTenantCrawl {
    * @param fallbacks other partnerships, for the routes that the home partnership has no use for
    */
   List<CrawlEndpoint> fill(
-      Tenant home, TenantTestData forApi, TenantTestData forPages, List<Tenant> fallbacks) {
+      Tenant home,
+      TenantTestData forApi,
+      TenantTestData forPages,
+      List<Tenant> fallbacks,
+      Predicate<CrawlEndpoint> requested) {
     List<CrawlEndpoint> filled = new ArrayList<>();
     for (CrawlEndpoint asked : discover(home, fallbacks)) {
+      if (!requested.test(asked)) {
+        filled.add(asked);
+        continue;
+      }
       try {
         ask(
             home.with(isPage(asked) ? forPages : forApi.withCurrentEtags(asked.what()::contains)),

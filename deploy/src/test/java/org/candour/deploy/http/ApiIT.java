@@ -214,7 +214,7 @@ class ApiIT {
     assertTrue(set.at("/made/secret").asText().startsWith("whsec_"));
     assertTrue(team.get(at, "Callbacks").body().path("made").isMissingNode());
     assertTrue(
-        team.post(at, "{'address': 'https://127.0.0.1/'}")
+        team.post(at, "{'address': 'https://127.0.0.2/'}")
             .expectStatus(422)
             .reasons()
             .contains("internal network"));

@@ -25,6 +25,13 @@ public final class ProcessScopedResource<T extends AutoCloseable> {
     return running.get();
   }
 
+  /** Returns the resource to a user who will spoil it. The next user gets a new one. */
+  public synchronized T takeOver() {
+    T taken = get();
+    running = Optional.empty();
+    return taken;
+  }
+
   private static void end(AutoCloseable begun) {
     try {
       begun.close();

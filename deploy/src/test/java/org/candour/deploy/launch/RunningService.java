@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** The packaged service, started with its own command in a separate process. */
 public final class RunningService implements AutoCloseable {
-  private static final String METRICS = "CANDOUR_METRICS_PORT";
+  static final String METRICS = "CANDOUR_METRICS_PORT";
   private static final String READY = "Candour is ready at ";
 
   /** The last line of the startup output. */
@@ -71,11 +71,6 @@ public final class RunningService implements AutoCloseable {
       throw new IllegalStateException(log);
     }
     return states.isEmpty() || states.contains("has been");
-  }
-
-  /** Starts a demo in a fresh data directory, with monitoring enabled. */
-  public static RunningService start() {
-    return demo(Map.of(METRICS, Integer.toString(freePort()), "CANDOUR_LOG_FORMAT", "json"));
   }
 
   /** Starts a demo in a fresh data directory, with these environment settings. */

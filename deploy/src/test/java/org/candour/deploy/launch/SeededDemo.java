@@ -21,9 +21,15 @@ public final class SeededDemo {
 
   private SeededDemo() {}
 
-  /** Returns a new data directory with the demo's data and without the server's logs. */
+  /**
+   * Returns a new data directory with the demo's data and without the server's logs. The short
+   * suite starts only one demo, so it gets an empty directory, in which the demo seeds itself.
+   */
   public static synchronized Path copy(String name) {
     Path home = HOMES.resolve(name + "-" + UUID.randomUUID());
+    if (!TestScope.WHOLE && !Files.exists(SEEDED)) {
+      return home;
+    }
     try {
       seedOnce();
       for (Path file : seededFiles()) {
