@@ -26,7 +26,7 @@ class SampledTestsTest {
           "\"candour\\.test\\.whole\"|TestScope\\.WHOLE|\\bSample(#|\\.|::)(size|of|partnerships|ends|last|everyTenth)\\b"
               + "|CasePageFixture(#|\\.|::)sample|EditablePolicyFixtures(#|\\.|::)frameworks|\\bPolicy\\.all\\(");
 
-  /** The helpers that sample. Their callers are in {@link #SAMPLES}, or are the crawls. */
+  /** The helpers that sample. Their callers are in {@link #SAMPLES}, or need a demo. */
   private static final Set<String> HELPERS =
       Set.of(
           "Sample",
@@ -34,6 +34,8 @@ class SampledTestsTest {
           "CasePageFixture",
           "EditablePolicyFixtures",
           "CrawledDemo",
+          "SeededDemo",
+          "SharedService",
           "Policy");
 
   private static final Pattern CLASS_TAG = Pattern.compile("(?m)^@Tag\\(\"(sampled|long)\"\\)$");

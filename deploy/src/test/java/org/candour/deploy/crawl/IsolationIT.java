@@ -164,6 +164,7 @@ class IsolationIT {
   private static boolean needsControl(CrawlEndpoint route) {
     return DEPTH != Depth.ONCE
         || route.method().equals("GET")
+        || route.template().endsWith("/frameworks/trial/cases") // its GET reads the result
         || route.path().stream().anyMatch(name -> !name.equals("partnership"));
   }
 

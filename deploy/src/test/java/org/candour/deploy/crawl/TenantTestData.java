@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
@@ -1012,7 +1013,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   static Map<String, String> laterStages(CrawlUser unit, SetupScript story) {
     String base = "/api/partnerships/" + story.partnership();
     Map<String, String> all = new HashMap<>();
-    for (JsonNode caseRow : get(unit, base + "/cases").path("cases")) {
+    for (JsonNode caseRow : allCases(unit, base)) {
       String reference = caseRow.path("reference").asText();
       JsonNode entries = journal(unit, base + "/cases/" + reference);
       if (!last(entries, "candidate-recorded").isMissingNode()) {
@@ -1034,6 +1035,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       }
     }
     return all;
+  }
+
+  /** The cases of other tests may have pushed the demo's off the first page. */
+  private static List<JsonNode> allCases(CrawlUser unit, String base) {
+    return IntStream.rangeClosed(1, get(unit, base + "/cases").path("pages").asInt())
+        .mapToObj(page -> get(unit, base + "/cases?page=" + page).path("cases"))
+        .flatMap(JsonNode::valueStream)
+        .toList();
   }
 
   /** Only a return that has been sent can be downloaded. */
