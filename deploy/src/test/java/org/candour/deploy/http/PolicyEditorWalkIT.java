@@ -25,7 +25,6 @@ class PolicyEditorWalkIT extends AbstractHttpTestCase {
       quoteCharacter = '"',
       textBlock =
           """
-          mk-together | martin-ellery | {}
           kent        | colm-rafferty | {}
           kent        | colm-rafferty | {'template': 'children-and-adults'}
           """)

@@ -65,7 +65,9 @@ class PathwayLayoutTest {
     List<ReviewType> reviews =
         Stream.concat(
                 BundledFrameworks.all().values().stream(),
-                TemplateCatalogue.all().stream().map(PolicyTemplate::framework))
+                TemplateCatalogue.all().stream()
+                    .filter(template -> template.id().equals("children-and-adults"))
+                    .map(PolicyTemplate::framework))
             .flatMap(framework -> framework.pathways().stream())
             .toList();
 

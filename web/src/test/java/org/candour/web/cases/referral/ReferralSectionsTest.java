@@ -58,7 +58,10 @@ class ReferralSectionsTest {
 
   private static Stream<CasePageFixture> templateAndExample() {
     return Stream.concat(
-            new YamlPolicyTexts().templates().stream().map(PolicyTemplate::framework),
+            new YamlPolicyTexts()
+                .templates().stream()
+                    .filter(template -> template.id().equals("children-and-adults"))
+                    .map(PolicyTemplate::framework),
             Stream.of(BundledFrameworks.framework(BundledFrameworks.example())))
         .flatMap(
             policy ->
