@@ -7,8 +7,8 @@ paths:
       tags: [subject-access]
       summary: Search for a person
       description: >
-        Searches cases, returns, minutes, file names, the caller's own notes and the partnership's people. Business
-        unit only. Recorded in the access log, without the names.
+        Searches cases, returns, minutes, files, the caller's own notes and the partnership's people. Business
+        unit only. A file that matches is named, never quoted. Recorded in the access log, without the names.
       requestBody:
         required: true
         content:

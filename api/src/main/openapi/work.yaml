@@ -7,7 +7,7 @@ paths:
       tags: [cases]
       summary: Find cases by reference, name or word
       description: >
-        Searches what the caller may see of cases, returns, minutes and file names, and their own notes.
+        Searches what the caller may see of cases, returns, minutes and files, and their own notes.
         It is a POST to keep names out of URLs. The access log of each case found records the search,
         but not its text.
       requestBody:

@@ -24,7 +24,7 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
         SELECT
             + "coalesce(e.place, 0)"
             + ATTACHED
-            + " and t.file is null order by f.id desc limit ?",
+            + " and (t.file is null or t.outdated_since is not null) order by f.id desc limit ?",
         row -> new Attached(row.getString(1), row.getString(2), row.getLong(3)),
         List.of(partnership.value(), maximum));
   }
@@ -32,9 +32,11 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   @Override
   public void put(PartnershipId partnership, String file, ByteString words, ByteString content) {
     sql.update(
-        "insert into file_text (partnership, file, words, content) select partnership, id, ?, ?"
+        "insert into file_text (partnership, file, words, content, outdated_since)"
+            + " select partnership, id, ?, ?, null"
             + " from attached_file where partnership = ? and id = ? and sealed_key is not null"
-            + " on duplicate key update words = values(words), content = values(content)",
+            + " on duplicate key update words = values(words), content = values(content),"
+            + " outdated_since = null",
         words.array(),
         content.array(),
         partnership.value(),

@@ -4,17 +4,23 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.common.journal.JournalFormat;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
+import org.candour.application.common.store.files.FileText;
 import org.candour.application.common.store.files.FileTextRepository;
 import org.candour.application.common.store.files.FileTextRepository.Attached;
+import org.candour.application.common.store.files.FileTextRepository.Form;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralFile;
+import org.candour.document.read.inspect.InspectedText;
+import org.candour.document.read.inspect.UncheckedKind;
 import org.candour.document.read.upload.UploadReader;
 import org.candour.document.worker.UnreadableFileException;
 import org.candour.domain.criteria.SearchNormaliser;
@@ -22,7 +28,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
-/** Extracts the visible text of attachments and stores it for {@link AttachmentSearch}. */
+/** Reads all the stored text of attachments, and keeps it for {@link AttachmentSearch}. */
 record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConfig storage) {
   private static final Logger LOG = Logger.getLogger(AttachmentIndexer.class.getName());
 
@@ -35,9 +41,12 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
    */
   private static final Duration TURN = Duration.ofSeconds(10);
 
+  private static final Set<UncheckedKind> DAMAGE =
+      Set.of(UncheckedKind.UNREADABLE_FILE, UncheckedKind.UNREADABLE_PART);
+
   /**
    * Indexes files that were too large on upload, awaited a virus scan, came with a public referral
-   * or predate the index.
+   * or were last indexed by an earlier release.
    */
   void indexUnread(int maximum) {
     long end = System.nanoTime() + TURN.toNanos();
@@ -84,10 +93,14 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
         return;
       }
       FileCipher cipher = FileCipher.of(file.id(), key.get(), storage.keys().of(partnership));
-      String text = text(file);
+      FileText text = text(file, cipher);
       ByteString words =
-          cipher.encryptText(SearchNormaliser.searchable(text).getBytes(StandardCharsets.UTF_8));
-      ByteString content = cipher.encryptText(text.getBytes(StandardCharsets.UTF_8));
+          encrypt(
+              new FileText(
+                  SearchNormaliser.searchable(text.onPages()),
+                  SearchNormaliser.searchable(text.elsewhere())),
+              cipher);
+      ByteString content = encrypt(text, cipher);
       store.inTransactionWithRetry(
           tx -> {
             tx.repository(FileTextRepository.class).put(partnership, file.id(), words, content);
@@ -99,25 +112,48 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
     }
   }
 
-  private String text(AttachedFile file) throws IOException {
+  private static ByteString encrypt(FileText text, FileCipher cipher)
+      throws GeneralSecurityException {
+    return cipher.encryptText(text.joined().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A file that cannot be read keeps any text that an earlier release found in it. */
+  private FileText text(AttachedFile file, FileCipher cipher)
+      throws IOException, GeneralSecurityException {
+    InspectedText stored = read(file);
+    FileText text = FileText.of(stored);
+    if (!text.onPages().isEmpty() || Collections.disjoint(stored.unchecked().keySet(), DAMAGE)) {
+      return text;
+    }
+    LOG.info(() -> "File " + file.id() + " of " + partnership.value() + " is unreadable");
+    Optional<FileTextRepository.EncryptedText> earlier =
+        store.inTransactionWithRetry(
+            tx -> {
+              tx.repository(FileRepository.class).markUnreadable(partnership, file.id());
+              return tx.repository(FileTextRepository.class)
+                  .find(partnership, Form.CONTENT, file.id());
+            });
+    if (earlier.isEmpty()) {
+      return text;
+    }
+    String found = new String(cipher.decryptText(earlier.get().text()), StandardCharsets.UTF_8);
+    return new FileText(FileText.parse(found).onPages(), text.elsewhere());
+  }
+
+  private InspectedText read(AttachedFile file) throws IOException {
     if (file.type().startsWith("image/")) {
-      return "";
+      return InspectedText.unread(UncheckedKind.PICTURE);
     }
     try {
       return new UploadReader(partnership.value())
-          .visibleText(
+          .storedText(
               new StoredFileService(store, storage).content(partnership, file.id(), file.length()),
               file.type());
     } catch (UnreadableFileException e) {
       if (e.reason() == UnreadableFileException.Reason.STOPPED) {
         throw new IOException("Its worker gave no answer", e);
       }
-      LOG.info(
-          () ->
-              "File " + file.id() + " of " + partnership.value() + " is unreadable: " + e.reason());
-      store.inTransactionWithRetry(
-          tx -> tx.repository(FileRepository.class).markUnreadable(partnership, file.id()));
-      return "";
+      return InspectedText.unread(UncheckedKind.UNREADABLE_FILE);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.files.FileText;
 import org.candour.application.common.store.files.FileTextRepository;
 import org.candour.application.common.store.files.FileTextRepository.EncryptedText;
 import org.candour.application.common.store.files.FileTextRepository.Form;
@@ -24,7 +25,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the attachments whose text matches. It ignores who may read them, so a match counts only if
- * the file is also in the user's own view.
+ * the file is also in the user's own view. That user can download it, so a match in hidden text
+ * tells them nothing new.
  *
  * @param keys empty where files cannot be decrypted, in which case nothing matches
  */
@@ -69,7 +71,9 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
     return find(partnership, Form.CONTENT, matcher);
   }
 
-  /** Returns the phrases that one file lacks; empty if it has no text that could be read. */
+  /**
+   * Returns the phrases that one file's pages lack; empty if they have no text that could be read.
+   */
   public Optional<List<String>> missingFrom(
       PartnershipId partnership, String file, List<String> phrases) {
     return keys.flatMap(
@@ -80,6 +84,7 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
                             tx.repository(FileTextRepository.class)
                                 .find(partnership, Form.WORDS, file))
                     .map(text -> decrypt(text, secret.of(partnership))))
+        .map(words -> FileText.parse(words).onPages())
         .filter(wording -> !wording.isBlank())
         .map(
             wording ->

@@ -35,7 +35,6 @@ import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewLoader;
 import org.candour.application.meetings.business.ItemPapers;
-import org.candour.document.read.inspect.TextBlock;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
@@ -356,8 +355,7 @@ public class AttachmentService {
 
   private String storedText(TenantUser user, UploadReceiver.ReceivedFile file) {
     return new StoredFileService(store, storage)
-        .inspect(user.partnership(), file.id(), file.type(), file.length()).blocks().stream()
-            .map(TextBlock::text)
-            .collect(Collectors.joining("\n"));
+        .inspect(user.partnership(), file.id(), file.type(), file.length())
+        .text();
   }
 }

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.AesGcmCipher;
@@ -13,8 +12,6 @@ import org.candour.application.common.crypto.PartnershipKeys;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
-import org.candour.document.read.inspect.TextBlock;
-import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.proof.ByteString;
 
@@ -83,10 +80,8 @@ public record HeldFiles(Store store, FileStorageConfig storage, TenantUser user,
 
   /** Returns all the text in a file, for the disclosure check. */
   public String storedText(HeldFile file) {
-    return new UploadReader(user.partnership().value())
-        .storedText(file.content(), file.stored().type()).blocks().stream()
-            .map(TextBlock::text)
-            .collect(Collectors.joining("\n"));
+    AttachedFile stored = file.stored();
+    return files().inspect(user.partnership(), stored.id(), stored.type(), stored.length()).text();
   }
 
   /** Makes a file searchable once it is attached. A large one is left to the background job. */

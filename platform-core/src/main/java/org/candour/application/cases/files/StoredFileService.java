@@ -12,8 +12,10 @@ import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.files.FileRow.Scan;
 import org.candour.document.read.inspect.InspectedText;
+import org.candour.document.read.inspect.UncheckedKind;
 import org.candour.document.read.upload.UploadReader;
 import org.candour.document.worker.FileContent;
+import org.candour.document.worker.UnreadableFileException;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -104,8 +106,18 @@ public record StoredFileService(Store store, FileStorageConfig storage) {
     return elsewhere.orElseGet(() -> new DatabaseChunkStore(store));
   }
 
-  /** Reads every text that a file stores, in a worker. Call it outside a transaction. */
+  /**
+   * Reads every text that a file stores, in a worker. Any failure is reported as unchecked. Call it
+   * outside a transaction.
+   */
   public InspectedText inspect(PartnershipId partnership, String id, String type, long length) {
-    return new UploadReader(partnership.value()).storedText(content(partnership, id, length), type);
+    try {
+      return new UploadReader(partnership.value())
+          .storedText(content(partnership, id, length), type);
+    } catch (UnreadableFileException e) {
+      return InspectedText.unread(UncheckedKind.UNREADABLE_FILE);
+    } catch (IOException e) {
+      return InspectedText.unread(UncheckedKind.UNAVAILABLE_FILE);
+    }
   }
 }

@@ -131,7 +131,8 @@ record PersonSearch(
                         file ->
                             new Excerpt(
                                 "Attached file: " + file.name(),
-                                "The text of this file mentions them. " + howToInclude(held))))
+                                "This file mentions them, in its visible or hidden text. "
+                                    + howToInclude(held))))
             .toList();
     if (excerpts.isEmpty() && !query.resembles(held.subject())) {
       return Optional.empty();

@@ -8,7 +8,7 @@ import java.util.List;
  */
 public final class NotSearched {
   private static final String ATTACHMENTS =
-      "Text in pictures, scans, unreadable files and files attached to emails, text that a file hides, documents with a shape in front of their text, and anything after the first million characters of a file";
+      "Text in pictures, scans, unreadable files and files inside other files, some hidden text in emails and old Office or RTF files, and anything after the first million characters of a file";
   private static final String PRIVATE_NOTES = "Other people’s private notes";
   private static final String SCRUTINY_DRAFTS =
       "A scrutineer’s diary, and their worksheets and report until it is submitted";

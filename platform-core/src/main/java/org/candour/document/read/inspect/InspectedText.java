@@ -4,13 +4,11 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Everything that could be read from a file, and a count of what could not. */
 public record InspectedText(List<TextBlock> blocks, Map<UncheckedKind, Integer> unchecked)
     implements Serializable {
-  /** The largest file that is read, in bytes. */
-  public static final int MAX_BYTES = 50 * 1024 * 1024;
-
   public InspectedText {
     blocks = List.copyOf(blocks);
     unchecked = Map.copyOf(unchecked);
@@ -20,6 +18,11 @@ public record InspectedText(List<TextBlock> blocks, Map<UncheckedKind, Integer> 
   @Override
   public Map<UncheckedKind, Integer> unchecked() {
     return new TreeMap<>(unchecked);
+  }
+
+  /** Returns the text of every block, each on a new line. */
+  public String text() {
+    return blocks.stream().map(TextBlock::text).collect(Collectors.joining("\n"));
   }
 
   /** Returns the result for a file that was not read at all. */

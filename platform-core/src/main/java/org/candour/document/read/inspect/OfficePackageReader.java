@@ -3,11 +3,9 @@ package org.candour.document.read.inspect;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.poi.openxml4j.exceptions.OpenXML4JException;
@@ -32,14 +30,14 @@ record OfficePackageReader(TextInspector text) {
 
   void read(byte[] content, boolean workbook) throws IOException {
     try (ZipContainer zip = ZipContainer.of(content)) {
+      if (workbook) {
+        readRows(content);
+      }
       for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
         try (InputStream part = zip.getInputStream(entry)) {
           readPart(entry.getName(), part.readAllBytes());
         }
       }
-    }
-    if (workbook) {
-      readFormattedCells(content);
     }
   }
 
@@ -48,7 +46,7 @@ record OfficePackageReader(TextInspector text) {
     if (content.length == 0 || FORMATTING.matcher(path).matches()) {
       return;
     }
-    text.add(TextLocation.HIDDEN_DATA, name);
+    text.add(TextBlock.ofStructure(name));
     if (path.matches(".*\\.(xml|rels|vml|rdf)")) {
       try {
         new OfficeXmlReader(text, locationOf(path)).read(content);
@@ -85,22 +83,24 @@ record OfficePackageReader(TextInspector text) {
         : TextLocation.HIDDEN_DATA;
   }
 
-  /** A date in a cell is stored as a number, so it is read again as it is displayed. */
-  private void readFormattedCells(byte[] content) throws IOException {
+  /**
+   * A date is stored as a number, and a repeated cell only once, so the rows are also read as they
+   * are displayed.
+   */
+  private void readRows(byte[] content) {
+    String displayed;
     try (XSSFEventBasedExcelExtractor cells =
         new XSSFEventBasedExcelExtractor(OPCPackage.open(new ByteArrayInputStream(content)))) {
       cells.setLocale(Locale.UK);
-      String displayed = cells.getText();
-      if (displayed == null) {
-        throw new IOException("The cells cannot be read");
-      }
-      text.add(
-          TextLocation.BODY,
-          Arrays.stream(displayed.split("[\t\n]"))
-              .filter(cell -> cell.matches(".*\\d.*"))
-              .collect(Collectors.joining("\n")));
-    } catch (OpenXML4JException | XmlException damaged) {
-      throw new IOException(damaged);
+      cells.setIncludeHeadersFooters(false);
+      cells.setIncludeTextBoxes(false);
+      displayed = cells.getText();
+    } catch (IOException | OpenXML4JException | XmlException | RuntimeException damaged) {
+      displayed = null;
     }
+    if (displayed == null) {
+      text.addUnchecked(UncheckedKind.UNREADABLE_PART);
+    }
+    text.add(TextLocation.BODY, displayed);
   }
 }

@@ -35,6 +35,7 @@ final class OfficeXmlReader {
   private static final Set<String> DELETED = Set.of("del", "moveFrom");
   private static final Set<String> INSERTED = Set.of("ins", "moveTo");
   private static final Set<String> FIELD_CODES = Set.of("instrText", "delInstrText");
+  private static final Set<String> POSITIONS = Set.of("posOffset", "align");
 
   /** The elements that end a word. In a part that holds data, every element does. */
   private static final Set<String> BREAKS =
@@ -59,9 +60,7 @@ final class OfficeXmlReader {
           "desc",
           "definedName",
           "comment",
-          "text",
-          "posOffset",
-          "align");
+          "text");
 
   /**
    * Fonts (Georgia), built-in styles (Strong), colours, positions and ids are not the author's
@@ -157,7 +156,7 @@ final class OfficeXmlReader {
       text.add(current.build());
       text.add(beforeChanges.build());
       text.add(TextLocation.LINK, decodeUrl(fieldCodes.toString()));
-      otherValues.forEach(value -> text.add(TextLocation.HIDDEN_DATA, value));
+      otherValues.forEach(value -> text.add(TextBlock.ofStructure(value)));
     }
   }
 
@@ -214,8 +213,8 @@ final class OfficeXmlReader {
   }
 
   private void separate() {
-    current.addContext("\n");
-    beforeChanges.addContext("\n");
+    current.endLine();
+    beforeChanges.endLine();
   }
 
   private void characters(String piece) {
@@ -225,6 +224,9 @@ final class OfficeXmlReader {
     }
     if (FIELD_CODES.contains(element.name())) {
       fieldCodes.append(piece);
+    } else if (POSITIONS.contains(element.name())) {
+      separate();
+      otherValues.add(piece);
     } else if (PAGE_HEADER.matcher(element.name()).matches()) {
       text.add(
           element.name().endsWith("Header") ? TextLocation.HEADER : TextLocation.FOOTER,

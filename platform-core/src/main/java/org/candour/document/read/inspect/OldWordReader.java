@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.apache.poi.hpsf.extractor.HPSFPropertiesExtractor;
 import org.apache.poi.hwpf.HWPFDocument;
 
-/** Reads a Word 97 to 2003 file. Any other file in the same container fails to open. */
+/** Reads a Word 97 to 2003 file. */
 record OldWordReader(TextInspector text) {
   void read(byte[] content) throws IOException {
     try (HWPFDocument document = new HWPFDocument(new ByteArrayInputStream(content));
@@ -17,7 +17,7 @@ record OldWordReader(TextInspector text) {
       text.add(TextLocation.COMMENT, document.getCommentsRange().text());
       text.add(TextLocation.TEXT_BOX, document.getMainTextboxRange().text());
       text.add(TextLocation.PROPERTIES, properties.getText());
-      text.addUnchecked(UncheckedKind.OLD_FORMAT);
+      text.addUnchecked(UncheckedKind.PARTLY_READ_FORMAT);
     }
   }
 }

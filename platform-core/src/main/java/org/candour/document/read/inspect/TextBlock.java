@@ -10,8 +10,10 @@ import java.util.Optional;
  * that was only partly deleted can still be read.
  *
  * @param pageNumber 0 if the format has no fixed pages
+ * @param markup whether it is probably a keyword of the format, such as "left" or "page"
  */
-public record TextBlock(String text, List<Span> spans, int pageNumber) implements Serializable {
+public record TextBlock(String text, List<Span> spans, int pageNumber, boolean markup)
+    implements Serializable {
   public TextBlock {
     spans = List.copyOf(spans);
   }
@@ -24,7 +26,23 @@ public record TextBlock(String text, List<Span> spans, int pageNumber) implement
   }
 
   static TextBlock of(TextLocation location, String text, Optional<Integer> page) {
-    return new TextBlock(text, List.of(new Span(0, text.length(), location)), page.orElse(0));
+    return new TextBlock(
+        text, List.of(new Span(0, text.length(), location)), page.orElse(0), false);
+  }
+
+  /** Returns a value from the file's structure. No keyword has a space, so a phrase was typed. */
+  static TextBlock ofStructure(String value) {
+    return new TextBlock(
+        value,
+        List.of(new Span(0, value.length(), TextLocation.HIDDEN_DATA)),
+        0,
+        value.chars().noneMatch(Character::isWhitespace));
+  }
+
+  TextBlock truncated(int length) {
+    return text.length() <= length
+        ? this
+        : new TextBlock(text.substring(0, length), spans, pageNumber, markup);
   }
 
   public Optional<Integer> page() {
@@ -60,8 +78,14 @@ public record TextBlock(String text, List<Span> spans, int pageNumber) implement
       text.append(piece);
     }
 
+    void endLine() {
+      if (!text.isEmpty() && text.charAt(text.length() - 1) != '\n') {
+        text.append('\n');
+      }
+    }
+
     TextBlock build() {
-      return new TextBlock(text.toString(), spans, 0);
+      return new TextBlock(text.toString(), spans, 0, false);
     }
   }
 }

@@ -5,10 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.candour.document.read.text.DocumentFormat;
+import org.candour.document.read.text.DocumentText;
+import org.candour.document.read.text.TextExtractor;
+import org.candour.document.worker.UnreadableFileException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads everything that is stored in a file, whether or not a reader is shown it. */
@@ -16,9 +21,13 @@ public final class TextInspector {
 
   private static final int MAX_CHARACTERS = 5_000_000;
 
+  /** This is within the worker's limit, so that the start of a very long file can be searched. */
+  private static final Duration MAX_TIME = Duration.ofSeconds(25);
+
   private final List<TextBlock> blocks = new ArrayList<>();
   private final Map<UncheckedKind, Integer> unchecked = new EnumMap<>(UncheckedKind.class);
-  private long characters;
+  private final long deadline = System.nanoTime() + MAX_TIME.toNanos();
+  private int charactersLeft = MAX_CHARACTERS;
 
   private TextInspector() {}
 
@@ -30,18 +39,33 @@ public final class TextInspector {
         new PdfTextReader(text).read(content);
       } else if (mediaType.contains("openxmlformats") || mediaType.contains("opendocument")) {
         new OfficePackageReader(text).read(content, mediaType.contains("spreadsheetml"));
-      } else if (mediaType.equals("application/x-ole-storage")) {
-        new OldWordReader(text).read(content);
       } else if (mediaType.equals("text/plain")) {
         text.add(TextLocation.BODY, decode(content));
+      } else if (mediaType.startsWith("image/")) {
+        text.addUnchecked(UncheckedKind.PICTURE);
+      } else if (DocumentFormat.of(content, mediaType) == DocumentFormat.DOC) {
+        new OldWordReader(text).read(content);
       } else {
-        text.addUnchecked(
-            mediaType.startsWith("image/") ? UncheckedKind.PICTURE : UncheckedKind.UNREADABLE_FILE);
+        text.extract(mediaType, content);
       }
-    } catch (IOException | RuntimeException | StackOverflowError unreadable) {
+    } catch (IOException
+        | UnreadableFileException
+        | RuntimeException
+        | StackOverflowError unreadable) {
       text.addUnchecked(UncheckedKind.UNREADABLE_FILE);
     }
     return new InspectedText(text.blocks, text.unchecked);
+  }
+
+  private void extract(String mediaType, byte[] content) throws UnreadableFileException {
+    DocumentText document =
+        TextExtractor.extractWithHidden(
+            content, mediaType, new TextExtractor.Limits(MAX_CHARACTERS, MAX_TIME));
+    add(TextLocation.BODY, document.plainText());
+    addUnchecked(
+        document.has(DocumentText.Feature.TRUNCATED)
+            ? UncheckedKind.UNREADABLE_FILE
+            : UncheckedKind.PARTLY_READ_FORMAT);
   }
 
   private static String decode(byte[] content) {
@@ -65,11 +89,11 @@ public final class TextInspector {
     if (block.spans().isEmpty() || block.text().isBlank()) {
       return;
     }
-    characters += block.text().length();
-    if (characters > MAX_CHARACTERS) {
+    blocks.add(block.truncated(Math.max(0, charactersLeft)));
+    charactersLeft -= block.text().length();
+    if (charactersLeft < 0 || System.nanoTime() - deadline >= 0) {
       throw new IllegalStateException("The file holds too much text to search");
     }
-    blocks.add(block);
   }
 
   void addUnchecked(UncheckedKind kind) {

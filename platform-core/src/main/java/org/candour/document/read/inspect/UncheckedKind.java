@@ -10,9 +10,9 @@ public enum UncheckedKind {
   EMBEDDED_OBJECT("embedded file or object", "embedded files or objects"),
   EARLIER_VERSIONS(
       "earlier version saved inside the file", "earlier versions saved inside the file"),
-  OLD_FORMAT(
-      "file in an old Word format, which can hold text that is not searched",
-      "files in an old Word format, which can hold text that is not searched"),
+  PARTLY_READ_FORMAT(
+      "email or file in an old format, which can hold text that is not searched",
+      "emails or files in an old format, which can hold text that is not searched"),
   UNREADABLE_PART("damaged part of the file", "damaged parts of the file"),
   UNAVAILABLE_FILE(
       "whole file, which could not be opened just now. Try again in a minute",

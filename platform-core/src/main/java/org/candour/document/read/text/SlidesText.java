@@ -61,11 +61,11 @@ final class SlidesText {
   private static void read(SlideShow<?, ?> show, TextCollector text) {
     Dimension size = show.getPageSize();
     for (Slide<?, ?> slide : show.getSlides()) {
-      if (!slide.isHidden()) {
+      if (text.keepsHidden() || !slide.isHidden()) {
         text.heading("Slide " + slide.getSlideNumber());
         List<Placed> shapes = new ArrayList<>();
         for (Shape<?, ?> shape : slide.getShapes()) {
-          if (isOnSlide(shape.getAnchor(), size)) {
+          if (text.keepsHidden() || isOnSlide(shape.getAnchor(), size)) {
             place(shape, new AffineTransform(), shapes);
           }
         }
@@ -73,7 +73,9 @@ final class SlidesText {
         int background = SlideColours.background(slide);
         for (int i = 0; i < shapes.size(); i++) {
           Placed shape = shapes.get(i);
-          if (hasText(shape.shape()) && shapes.stream().skip(i + 1L).anyMatch(shape::isUnder)) {
+          if (!text.keepsHidden()
+              && hasText(shape.shape())
+              && shapes.stream().skip(i + 1L).anyMatch(shape::isUnder)) {
             text.note(Feature.COVERED_TEXT);
             text.paragraph(TextCollector.BAR);
           } else {

@@ -184,7 +184,7 @@ final class Story {
 
   /** Anchors a shape to the current paragraph. */
   void shape(StoryLayout.Floating shape) {
-    covered |= !shape.behind() && Double.isNaN(shape.top());
+    covered |= !text.keepsHidden() && !shape.behind() && Double.isNaN(shape.top());
     line.shapes.add(shape);
     hold(0);
   }
@@ -286,9 +286,11 @@ final class Story {
   void finish() {
     moveTo(0);
     closeLine();
-    StoryLayout layout = new StoryLayout(page);
-    layout.clip(items, boxWidth, boxHeight);
-    layout.overlay(items, text::checkTime);
+    if (!text.keepsHidden()) {
+      StoryLayout layout = new StoryLayout(page);
+      layout.clip(items, boxWidth, boxHeight);
+      layout.overlay(items, text::checkTime);
+    }
     if (covered) {
       text.note(inMargin() ? Feature.COVERED_TEXT : Feature.SHAPE_IN_FRONT);
     }

@@ -26,6 +26,7 @@ final class TextCollector {
   private final List<Enclosure> enclosures = new ArrayList<>();
   private final Deque<OpenTable> tables = new ArrayDeque<>();
   private VisibleText line = new VisibleText();
+  private final boolean keepsHidden;
   private final long deadline;
   private int charactersLeft;
   private int bodyStart;
@@ -43,9 +44,15 @@ final class TextCollector {
     final SpannedColumns columns = new SpannedColumns();
   }
 
-  TextCollector(TextExtractor.Limits limits) {
+  TextCollector(TextExtractor.Limits limits, boolean keepsHidden) {
+    this.keepsHidden = keepsHidden;
     this.deadline = System.nanoTime() + limits.time().toNanos();
     this.charactersLeft = limits.characters();
+  }
+
+  /** Whether text is wanted even if it is hidden, covered or illegible. */
+  boolean keepsHidden() {
+    return keepsHidden;
   }
 
   void note(Feature feature) {
@@ -75,7 +82,9 @@ final class TextCollector {
     if (!look.hidden() && !look.isLegible() && !text.isBlank()) {
       note(Feature.UNSEEN_TEXT);
     }
-    line.append(text.substring(0, Math.min(text.length(), Math.max(0, charactersLeft))), look);
+    line.append(
+        text.substring(0, Math.min(text.length(), Math.max(0, charactersLeft))),
+        keepsHidden ? Appearance.PLAIN : look);
     spend(text.length());
   }
 

@@ -38,7 +38,20 @@ public final class TextExtractor {
    */
   public static DocumentText extract(byte[] file, String mediaType, Limits limits)
       throws UnreadableFileException {
-    TextCollector text = new TextCollector(limits);
+    return extract(file, mediaType, new TextCollector(limits, false));
+  }
+
+  /**
+   * Returns the text of an email, or of an .rtf, .xls or .ppt file, with what it hides or covers.
+   * That is for searching, and must not be printed. Comments, notes and deleted text are left out.
+   */
+  public static DocumentText extractWithHidden(byte[] file, String mediaType, Limits limits)
+      throws UnreadableFileException {
+    return extract(file, mediaType, new TextCollector(limits, true));
+  }
+
+  private static DocumentText extract(byte[] file, String mediaType, TextCollector text)
+      throws UnreadableFileException {
     try {
       read(file, DocumentFormat.of(file, mediaType), text);
     } catch (LimitReachedException e) {

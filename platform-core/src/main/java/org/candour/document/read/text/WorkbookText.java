@@ -45,7 +45,7 @@ final class WorkbookText {
     for (Sheet sheet : tables.sheets()) {
       if (sheet.rows().isEmpty()) {
         remarks.addAll(sheet.notes());
-      } else if (sheet.hidden()) {
+      } else if (sheet.hidden() && !text.keepsHidden()) {
         remarks.add(HIDDEN_SHEETS);
       } else {
         read(sheet, text);
@@ -75,7 +75,7 @@ final class WorkbookText {
       for (int column = 0; column < row.cells().size(); column++) {
         boolean continued = row.cell(column).merged() && shown.get(column);
         shown.set(column, continued || !row.hidden());
-        if (!row.hidden() && !sheet.hiddenColumns().contains(column)) {
+        if (text.keepsHidden() || (!row.hidden() && !sheet.hiddenColumns().contains(column))) {
           read(row.cell(column), continued, text);
         }
       }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.document.read.inspect.InspectedText;
 import org.candour.document.read.inspect.TextInspector;
-import org.candour.document.read.inspect.UncheckedKind;
 import org.candour.document.read.office.OfficeFile;
 import org.candour.document.read.office.OfficeFormat;
 import org.candour.document.read.office.OfficeInspector;
@@ -42,10 +41,6 @@ public record UploadReader(String partnership) {
   private static final WorkerPool WORKERS = new WorkerPool();
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
-  /** The time is within the worker's, so that the start of a very long file can be searched. */
-  private static final TextExtractor.Limits TEXT_LIMITS =
-      new TextExtractor.Limits(1_000_000, Duration.ofSeconds(20));
-
   /** Identifies a ZIP or OLE container. */
   public OfficeFile identify(FileContent file) throws IOException {
     try {
@@ -64,15 +59,6 @@ public record UploadReader(String partnership) {
     }
   }
 
-  /** Returns the text that a reader of the file sees. */
-  public String visibleText(FileContent file, String mediaType)
-      throws IOException, UnreadableFileException {
-    if (file.length() > TextExtractor.MAX_FILE_BYTES) {
-      throw new UnreadableFileException(Reason.TOO_LARGE);
-    }
-    return run(file, content -> TextExtractor.extract(content, mediaType, TEXT_LIMITS).plainText());
-  }
-
   /** Returns the paragraphs and tables that a reader of the file sees, in order. */
   public DocumentText visibleBlocks(FileContent file, String mediaType)
       throws IOException, UnreadableFileException {
@@ -88,18 +74,13 @@ public record UploadReader(String partnership) {
         });
   }
 
-  /** Returns all the text that is stored in the file. Any failure is reported as unchecked. */
-  public InspectedText storedText(FileContent file, String mediaType) {
-    if (file.length() > InspectedText.MAX_BYTES) {
-      return InspectedText.unread(UncheckedKind.UNREADABLE_FILE);
+  /** Returns all the text that is stored in the file, whether or not a reader sees it. */
+  public InspectedText storedText(FileContent file, String mediaType)
+      throws IOException, UnreadableFileException {
+    if (file.length() > TextExtractor.MAX_FILE_BYTES) {
+      throw new UnreadableFileException(Reason.TOO_LARGE);
     }
-    try {
-      return run(file, content -> TextInspector.inspect(mediaType, content));
-    } catch (UnreadableFileException e) {
-      return InspectedText.unread(UncheckedKind.UNREADABLE_FILE);
-    } catch (IOException e) {
-      return InspectedText.unread(UncheckedKind.UNAVAILABLE_FILE);
-    }
+    return run(file, content -> TextInspector.inspect(mediaType, content));
   }
 
   public TableFile tables(byte[] file) throws UnreadableTableException {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,7 +33,12 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.files.FileRepository;
+import org.candour.application.common.store.files.FileRow;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.SubjectAccessResults;
+import org.candour.document.read.text.SampleFiles;
 import org.candour.document.worker.ReadAttempts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
@@ -483,14 +489,108 @@ class AttachedFilesTest {
   }
 
   @Test
-  void is_indexed_in_the_background_if_it_has_no_stored_text(TestStore db) {
+  void is_found_by_text_that_it_hides_or_covers_but_not_by_its_markup(TestStore db) {
     Fixture ground = Fixture.on(db);
-    done(ground.attach("manager", ground.theCase(), note()));
-    db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
-    assertThat(search(ground, "manager", "oquillfeather")).isEmpty();
+    byte[] covered = SampleFiles.wordWithShape(false, "<wp:wrapNone/>", "");
+    done(ground.attach("manager", ground.theCase(), sent("note.docx", covered)));
 
-    new AttachmentIndexer(db.here(), db.store(), VAULT).indexUnread(10);
+    assertThat(search(ground, "manager", SampleFiles.SECRET)).containsExactly(ground.reference());
+    assertThat(search(ground, "head", SampleFiles.SECRET)).isEmpty();
+    assertThat(search(ground, "manager", "margin")).isEmpty();
+    assertThat(
+            casework(ground)
+                .subjectAccess()
+                .search(
+                    ground.panel().user("manager"),
+                    new PersonQuery(List.of(SampleFiles.SECRET), Optional.empty()),
+                    1)
+                .orElseThrow()
+                .results()
+                .rows())
+        .flatMap(SubjectAccessResults.Result::excerpts)
+        .singleElement()
+        .asString()
+        .contains("note.docx")
+        .doesNotContain(SampleFiles.SECRET);
+  }
+
+  /** Stores a text with the statement that 1.1.0 uses. */
+  private static void indexAsEarlierRelease(TestStore db, FileView file, String word)
+      throws GeneralSecurityException {
+    ByteString key =
+        db.store()
+            .inTransactionWithRetry(
+                tx -> tx.repository(FileRepository.class).find(db.here(), file.id()))
+            .flatMap(FileRow::key)
+            .orElseThrow();
+    byte[] text =
+        FileCipher.of(file.id(), key, VAULT.keys().of(db.here()))
+            .encryptText((" " + word).getBytes(StandardCharsets.UTF_8))
+            .array();
+    db.withSql(
+        sql ->
+            sql.update(
+                "insert into file_text (partnership, file, words, content) values (?, ?, ?, ?)"
+                    + " on duplicate key update words = values(words), content = values(content)",
+                db.here().value(),
+                file.id(),
+                text,
+                text));
+  }
+
+  private static boolean needsJob(TestStore db) {
+    return !db.store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(PendingWorkRepository.class).withFilesToMaintain(List.of(db.here())))
+        .isEmpty();
+  }
+
+  @Test
+  void is_indexed_in_the_background_unless_this_release_stored_its_text(TestStore db)
+      throws GeneralSecurityException {
+    Fixture ground = Fixture.on(db);
+    FileView file = done(ground.attach("manager", ground.theCase(), note()));
+    AttachmentIndexer indexer = new AttachmentIndexer(db.here(), db.store(), VAULT);
+    db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+    indexer.indexUnread(10);
     assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
+
+    for (boolean overwrites : List.of(true, false)) {
+      if (!overwrites) {
+        db.withSql(
+            sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+      }
+      indexAsEarlierRelease(db, file, "marigold");
+      assertThat(search(ground, "manager", "marigold")).containsExactly(ground.reference());
+      assertThat(needsJob(db)).as("overwrites: %s", overwrites).isTrue();
+
+      indexer.indexUnread(10);
+      assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
+      assertThat(needsJob(db)).isFalse();
+    }
+
+    indexer.index(file.file());
+    assertThat(needsJob(db)).as("after two nodes of this release index it").isFalse();
+  }
+
+  @Test
+  void keeps_its_earlier_text_if_it_cannot_be_read_again(TestStore db)
+      throws GeneralSecurityException {
+    Fixture ground = Fixture.on(db);
+    FileView file = done(ground.attach("manager", ground.theCase(), note()));
+    AttachmentIndexer indexer = new AttachmentIndexer(db.here(), db.store(), VAULT);
+    indexAsEarlierRelease(db, file, "marigold");
+    db.withSql(
+        sql -> sql.update("delete from file_piece where partnership = ?", db.here().value()));
+
+    indexer.indexUnread(10);
+    assertThat(needsJob(db)).as("its store may come back").isTrue();
+
+    new StoredReadAttempts(db.store(), db.here(), file.id()).giveUp();
+    indexer.indexUnread(10);
+    assertThat(needsJob(db)).isFalse();
+    assertThat(search(ground, "manager", "marigold")).containsExactly(ground.reference());
   }
 
   @Test
@@ -521,13 +621,20 @@ class AttachedFilesTest {
   void is_checked_for_the_headings_of_a_template(TestStore db) {
     Fixture ground = Fixture.on(db);
     byte[] report =
-        "1. WHAT HAPPENED\nA fall, and good care in practice.".getBytes(StandardCharsets.UTF_8);
-    FileView file = done(ground.attach("manager", ground.theCase(), sent("report.txt", report)));
+        SampleFiles.docx(
+            SampleFiles.paragraph("1. WHAT HAPPENED")
+                + "<w:p><w:del><w:r><w:delText>Good practice</w:delText></w:r></w:del></w:p>"
+                + SampleFiles.paragraph("A fall, and good care in practice."));
+    FileView file = done(ground.attach("manager", ground.theCase(), sent("report.docx", report)));
     FileView unreadable = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
     AttachmentSearch texts = new AttachmentSearch(db.store(), Optional.of(VAULT.keys()));
     List<String> headings = List.of("What happened", "Good practice");
     assertThat(texts.missingFrom(db.here(), file.id(), headings))
         .contains(List.of("Good practice"));
     assertThat(texts.missingFrom(db.here(), unreadable.id(), headings)).isEmpty();
+    assertThat(ground.seenBy("manager"))
+        .filteredOn(FileView::unreadable)
+        .extracting(FileView::name)
+        .containsExactly("a.pdf");
   }
 }

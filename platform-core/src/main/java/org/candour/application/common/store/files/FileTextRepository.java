@@ -28,7 +28,7 @@ public interface FileTextRepository {
     CONTENT
   }
 
-  /** Returns attachments that can be opened and whose text is not stored yet, newest first. */
+  /** Returns attachments that can be opened and whose text is missing or outdated, newest first. */
   List<Attached> unread(PartnershipId partnership, int maximum);
 
   /** Stores a file's text, unless the file was erased. */
