@@ -336,7 +336,8 @@ class KeycloakIT {
       assertTrue(
           page.locator(".app-session-end")
               .innerText()
-              .matches("(?s)You will be signed out at \\d+:\\d\\d[ap]m unless .*"),
+              .matches(
+                  "(?s)You will be signed out at (\\d+(:\\d\\d)?[ap]m|midday|midnight) unless .*"),
           page.locator(".app-session-end").innerText());
     }
 
