@@ -19,7 +19,6 @@ import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.ReferredText;
-import org.candour.application.common.identifiers.IdentifierMatch;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.meetings.minutes.MinutesView;
@@ -203,7 +202,8 @@ class DemoContentTest {
   void is_told_which_words_of_a_shared_file_matched() {
     assertThat(casework.referredTexts().list(MANAGER).orElseThrow())
         .flatMap(ReferredText::matches)
-        .map(IdentifierMatch::found)
+        .as("and no others, which the file may hide")
+        .map(match -> match.before() + match.found() + match.after())
         .containsExactly("Paula");
   }
 

@@ -7,6 +7,7 @@ import static org.candour.deploy.publication.PublishingCase.refusal;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.meetings.business.BusinessCommandParser;
@@ -384,6 +387,35 @@ class SharedTextTest {
         .filteredOn(copy -> copy.label().contains("Attached file"))
         .extracting(Copy::fate)
         .containsExactly(Copy.Fate.ERASED);
+  }
+
+  @Test
+  void a_scan_may_hold_an_erased_name_although_its_properties_do_not() throws IOException {
+    String reference = refer("Nerys Ottoway");
+    ByteArrayOutputStream scan = new ByteArrayOutputStream();
+    try (PDDocument pdf = new PDDocument()) {
+      pdf.addPage(new PDPage());
+      pdf.getDocumentInformation().setProducer("Office scanner");
+      pdf.save(scan);
+    }
+    done(
+        fixture.attachments.attach(
+            UNIT,
+            new AttachmentTarget.InCase(reference),
+            new IncomingFile("Scan.pdf", new ByteArrayInputStream(scan.toByteArray())),
+            NOW));
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
+
+    assertThat(
+            casework
+                .erasure()
+                .preview(UNIT, new ErasureScope.Case(reference), erase)
+                .orElseThrow()
+                .copies())
+        .extracting(Copy::fate)
+        .containsExactly(Copy.Fate.UPLOADED);
   }
 
   @Test
