@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
 import org.candour.domain.pathway.ReviewType;
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.TestFactory;
 class WordingInvariantTest {
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
 
+  /** It is written as a name is, and several policies give a question the same id. */
+  private static final String REASON = "Covering for Priya Nair";
+
   @TestFactory
   Stream<DynamicTest> change_no_verdict_date_task_reader_name_match_or_figure() {
     return Policy.namedOr(
@@ -52,7 +56,9 @@ class WordingInvariantTest {
                     InstallationFixture.TEXTS.framework(original), new Dice(new Random(SEED)))));
     List<List<String>> expected = play(original);
 
-    assertThat(expected.toString()).contains("reads case [Zq");
+    assertThat(expected.toString())
+        .contains("reads case [Zq", "ReleasePublished")
+        .doesNotContain(REASON);
     for (int act = 0; act < Math.min(expected.size(), actual.size()); act++) {
       List<String> restored = actual.get(act).stream().map(reworded::restore).toList();
       assertThat(without(restored, expected.get(act)))
@@ -73,12 +79,20 @@ class WordingInvariantTest {
       World world = World.open(installation, text, SEED).thorough();
       Conclusions conclusions = new Conclusions(world, new Observations(world, installation));
       Simulation simulation = new Simulation(world, conclusions);
-      for (ReviewType type : world.reviewTypes()) {
-        simulation.refer(type, TestScope.WHOLE ? Plot.Depth.DEEP : Plot.Depth.SHALLOW);
+      for (ReviewType type :
+          world.reviewTypes().subList(0, TestScope.WHOLE ? world.reviewTypes().size() : 1)) {
+        requestAccess(world, simulation.refer(type, Plot.Depth.DEEP));
         simulation.finish();
       }
       assertThat(simulation.faults()).isEmpty();
       return conclusions.moments();
     }
+  }
+
+  private static void requestAccess(World world, String reference) {
+    TenantUser colleague =
+        world.cast().user(world.cast().addContact(world.cast().agencies().get(0)));
+    Attempts.submit(
+        options -> world.casework().access().requestAccess(colleague, reference, REASON, options));
   }
 }

@@ -109,10 +109,6 @@ public final class GuessedMeanings {
           "household",
           Meaning.IN_HOUSEHOLD);
 
-  private static final Pattern NAMES =
-      Pattern.compile(
-          "\\p{Lu}[\\p{L}’'-]*+([ ,;\\r\\n]++(\\p{Ll}{1,3} )?\\p{Lu}[\\p{L}’'-]*+){1,8}");
-
   private static final Pattern PEOPLE =
       Pattern.compile(".*(famil|relative|household|sibling|children|people|practitioner).*");
 
@@ -197,11 +193,6 @@ public final class GuessedMeanings {
   /** Whether a section of a report is the one that lists the key events. */
   public static boolean listsKeyEvents(String section) {
     return section.equals("what-happened");
-  }
-
-  /** Whether an answer holds nothing but a few capitalised words, as one or more full names do. */
-  public static boolean looksLikeNames(String answer) {
-    return NAMES.matcher(answer.strip()).matches();
   }
 
   /** Whether neither the question nor its parts can identify someone in the case. */

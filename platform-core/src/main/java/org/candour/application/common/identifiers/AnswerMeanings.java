@@ -24,6 +24,8 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Referrer;
 import org.candour.engine.referrals.ReferralNote;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -80,23 +82,40 @@ public final class AnswerMeanings {
         .flatMap(
             answer -> {
               Value value = answer.getValue().open();
+              if (answer.getKey().equals(Referrer.NAME)) {
+                return Stream.of(new Answer(Meaning.NAME, value));
+              }
+              boolean referred = isOfReferral(event, answer.getKey());
               List<Field> asked = questions.getOrDefault(answer.getKey(), List.of());
               return Stream.concat(
-                  asked.stream().flatMap(question -> of(question, value)),
+                  asked.stream()
+                      .flatMap(
+                          question ->
+                              of(question, value, referred && atReferral.contains(question))),
                   builtIn || asked.isEmpty() ? byId(answer.getKey(), value) : Stream.empty());
             });
   }
 
-  private Stream<Answer> of(Field question, Value value) {
+  /** The service's own reasons and notes may have the id of a question on a referral form. */
+  private static boolean isOfReferral(JournalEvent event, String field) {
+    return event instanceof CorrectionEvent.Corrected correction
+        ? correction.field().equals(field)
+        : event instanceof ReviewEvent.ReviewOpened
+            || event instanceof ReviewEvent.FactsRecorded
+            || event instanceof FurtherReferralEvent
+            || event instanceof FamilyEvent.SubjectRecorded;
+  }
+
+  /** A stored policy may not say what a short question on its referral form asks for. */
+  private static Stream<Answer> of(Field question, Value value, boolean referred) {
     if (!(value instanceof Value.Rows group)) {
       Value answer = question.yesAnswers().contains(value) ? new Value.YesNo(true) : value;
-      return Stream.of(
-          new Answer(mayBeName(question, value) ? Meaning.NAME : question.meaning(), answer));
+      boolean mayBeName =
+          referred && question.meaning() == Meaning.UNKNOWN && question.isAmbiguous();
+      return Stream.of(new Answer(mayBeName ? Meaning.NAME : question.meaning(), answer));
     }
     List<Field> unclear =
-        question.kind() == FieldKind.GROUP && atReferral.contains(question)
-            ? question.ambiguousParts()
-            : List.of();
+        question.kind() == FieldKind.GROUP && referred ? question.ambiguousParts() : List.of();
     boolean harmless = GuessedMeanings.isHarmless(question.id());
     return cells(
         group,
@@ -108,16 +127,6 @@ public final class AnswerMeanings {
                 .map(field -> unclear.contains(field) ? Meaning.NAME : field.meaning())
                 .findFirst()
                 .orElse(Meaning.UNKNOWN));
-  }
-
-  /** A narrative is usually not a name, so it counts only if it is written like one. */
-  private boolean mayBeName(Field question, Value value) {
-    return question.meaning() == Meaning.UNKNOWN
-        && atReferral.contains(question)
-        && (question.isAmbiguous()
-            || (question.kind() == FieldKind.NARRATIVE
-                && value instanceof Value.Text text
-                && GuessedMeanings.looksLikeNames(text.text())));
   }
 
   private static Stream<Answer> byId(String id, Value value) {

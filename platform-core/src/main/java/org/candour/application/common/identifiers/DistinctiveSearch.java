@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.matching.WordIndex;
 
 /**
  * Finds the details that single out a case among all of a partnership's: full names, house numbers
@@ -34,13 +35,13 @@ public record DistinctiveSearch(CaseIdentifiers identifiers) {
   }
 
   private static Stream<Hit> fullName(String name, IndexedText text) {
-    List<String> parts = IdentifierSearch.partsOf(name);
+    List<String> parts = PersonName.partsOf(name);
     if (parts.size() < 2) {
       return Stream.empty();
     }
     String first = parts.get(0);
     String last = parts.get(parts.size() - 1);
-    boolean everyday = EverydayWords.contains(first) && EverydayWords.contains(last);
+
     Stream<Hit> written =
         Stream.of(
                 PersonName.sought(name).words(),
@@ -52,8 +53,10 @@ public record DistinctiveSearch(CaseIdentifiers identifiers) {
             .flatMap(words -> phrase(words, IdentifierKind.NAME, text))
             .filter(
                 hit ->
-                    !everyday
-                        || hit.in(text.text).chars().filter(Character::isUpperCase).count() > 1);
+                    !EverydayWords.isUse(
+                        List.of(first, last),
+                        text.text,
+                        new WordIndex.Span(hit.start(), hit.end())));
     String joined = first + last;
     return Stream.concat(
         written,

@@ -1,7 +1,11 @@
 package org.candour.application.common.identifiers;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.engine.matching.WordIndex;
 
 /** Tells a name from the everyday word that is spelt the same: Sam Law from "the law". */
@@ -41,6 +45,15 @@ final class EverydayWords {
       Pattern.compile(",? (19|20)\\d\\d\\b| \\d\\d?(st|nd|rd|th|, \\d{4})");
   private static final int NEARBY = 12;
 
+  /** As in an email address or a file's name. */
+  private static final Pattern JOINED_BEFORE = Pattern.compile("(?:[\\w@#/]|\\w\\.)\\z");
+
+  private static final Pattern JOINED_AFTER = Pattern.compile("[\\w@/]|\\.\\w");
+  private static final Pattern SENTENCE_SO_FAR =
+      Pattern.compile("(?:^|[.!?:\\n])[^\\p{L}.!?:\\n]*+([^.!?:\\n]*+)\\z");
+  private static final Pattern POSSESSIVE = Pattern.compile("['’]s\\b");
+  private static final Pattern CAPITAL_FOLLOWS = Pattern.compile(" \\p{Lu}\\p{L}");
+
   private EverydayWords() {}
 
   static boolean contains(String word) {
@@ -49,9 +62,43 @@ final class EverydayWords {
 
   /** Whether the word at this place has no capital letter, or is a month in a date. */
   static boolean isUse(String word, String text, WordIndex.Span at) {
+    boolean numbered = at.end() < text.length() && Character.isDigit(text.charAt(at.end()));
     return contains(word)
+        && !numbered
         && (Character.isLowerCase(text.charAt(at.start()))
             || (MONTHS.contains(word) && isDate(text, at)));
+  }
+
+  /** Whether a name of everyday words is at this place without the capitals of a name. */
+  static boolean isUse(List<String> phrase, String text, WordIndex.Span at) {
+    String written = text.substring(at.start(), at.end());
+    return WORDS.containsAll(phrase) && written.chars().filter(Character::isUpperCase).count() < 2;
+  }
+
+  /**
+   * Whether a name, or one word of it, may be ordinary words at this place. An everyday word may
+   * owe its capital to a sentence or a title. Any other word may be ordinary where it lacks a
+   * capital that its writer would have given a name.
+   */
+  static boolean isInDoubt(String text, int start, int end) {
+    String word = text.substring(start, end);
+    String before = text.substring(0, start);
+    String after = text.substring(end);
+    if (word.contains(" ")) {
+      return isUse(SearchNormaliser.terms(word), text, new WordIndex.Span(start, end));
+    }
+    if (JOINED_BEFORE.matcher(before).find() || JOINED_AFTER.matcher(after).lookingAt()) {
+      return false;
+    }
+    Matcher sentence = SENTENCE_SO_FAR.matcher(before);
+    String opening = sentence.find() ? sentence.group(1) : "";
+    if (contains(word.toLowerCase(Locale.ROOT))) {
+      return !POSSESSIVE.matcher(after).lookingAt()
+          && (opening.isEmpty() || CAPITAL_FOLLOWS.matcher(after).lookingAt());
+    }
+    return Character.isLowerCase(word.charAt(0))
+        && !opening.isEmpty()
+        && Character.isUpperCase(opening.charAt(0));
   }
 
   private static boolean isDate(String text, WordIndex.Span at) {

@@ -31,6 +31,11 @@ public record Hit(int start, int end, IdentifierKind kind) {
     return start <= other.start && other.end <= end;
   }
 
+  /** Whether it is one word of a name that may be an ordinary word here, as in "May we visit?". */
+  public boolean mayBeOrdinaryWord(String text) {
+    return kind == IdentifierKind.NAME && EverydayWords.isInDoubt(text, start, end);
+  }
+
   /** Returns the words as they are written. */
   public String in(String text) {
     return excerpt(text, start, end);

@@ -23,8 +23,7 @@ import org.candour.engine.matching.WordIndex;
 public final class IdentifierSearch {
   private static final int SHORTEST_MISSPELT = 6;
   private static final Pattern CAPITALISED = Pattern.compile("\\p{Lu}\\p{L}{4,40}");
-  private static final Pattern DESCRIPTION = Pattern.compile("(A|An|The) \\p{Ll}.*");
-  private static final Pattern NUMBER = Pattern.compile("\\d+");
+
   private static final int SHORTEST_PART_IN_ADDRESS = 5;
   static final int SHORTEST_NAME_IN_WORD = 7;
 
@@ -70,18 +69,6 @@ public final class IdentifierSearch {
                     .map(at -> new Hit(at.start(), at.end(), date.getValue())));
   }
 
-  /**
-   * Returns the words of a name. A description, such as "A boy of seven", has only those with
-   * capitals.
-   */
-  static List<String> partsOf(String name) {
-    String named =
-        DESCRIPTION.matcher(name).matches() ? name.replaceAll("^\\w+| \\p{Ll}\\S*", "") : name;
-    return PersonName.sought(named).parts().stream()
-        .filter(part -> !PersonName.NOT_NAMES.contains(part) && !NUMBER.matcher(part).matches())
-        .toList();
-  }
-
   static Stream<List<String>> referencesOf(CaseIdentifiers identifiers) {
     return identifiers.references().stream()
         .map(SearchNormaliser::terms)
@@ -89,7 +76,7 @@ public final class IdentifierSearch {
   }
 
   private void addName(String name) {
-    List<String> parts = partsOf(name);
+    List<String> parts = PersonName.partsOf(name);
     nameParts.addAll(parts);
     asideWords.addAll(PersonName.asideWords(name));
     parts.forEach(this::addWithLigatures);
@@ -99,6 +86,9 @@ public final class IdentifierSearch {
       // Also as in email addresses and file names: "samreed", "reedsam", "sreed".
       Stream.of(parts, List.of(first, last), List.of(last, first))
           .forEach(phrase -> phrases.put(phrase, IdentifierKind.NAME));
+      for (int next = 1; next < parts.size(); next++) {
+        phrases.put(parts.subList(next - 1, next + 1), IdentifierKind.NAME);
+      }
       Stream.of(String.join("", parts), first + last, last + first)
           .filter(joined -> joined.length() >= SHORTEST_NAME_IN_WORD)
           .forEach(joinedNames::add);

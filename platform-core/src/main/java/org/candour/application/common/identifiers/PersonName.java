@@ -34,6 +34,9 @@ public record PersonName(List<String> words) {
   private static final Pattern CAPITALISED_NAME =
       Pattern.compile("\\p{Lu}\\S* \\S*\\p{Lu}|\\p{Lu}\\S* ?[(\\[]");
 
+  private static final Pattern DESCRIPTION = Pattern.compile("(A|An|The) \\p{Ll}.*");
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
+
   public static PersonName of(String typed) {
     List<String> words = SearchNormaliser.terms(typed.replace('.', ' '));
     boolean titled = words.size() > 1 && TITLES.contains(words.get(0));
@@ -69,6 +72,18 @@ public record PersonName(List<String> words) {
     return of(withoutAsides(typed));
   }
 
+  /**
+   * Returns the words by which a recorded name is known. "Not known" has none, and a description
+   * such as "A boy of seven" has only those with capitals.
+   */
+  public static List<String> partsOf(String typed) {
+    String named =
+        DESCRIPTION.matcher(typed).matches() ? typed.replaceAll("^\\w+| \\p{Ll}\\S*", "") : typed;
+    return sought(named).parts().stream()
+        .filter(part -> !NOT_NAMES.contains(part) && !NUMBER.matcher(part).matches())
+        .toList();
+  }
+
   /** Returns the words that {@link #sought} drops, any of which may still be a name. */
   static List<String> asideWords(String typed) {
     if (!ASIDE.matcher(typed).find()) {
@@ -86,7 +101,7 @@ public record PersonName(List<String> words) {
   }
 
   /** The words that identify the person by themselves: no initials, no "de". */
-  public List<String> parts() {
+  private List<String> parts() {
     boolean pseudonym = words.size() > 1 && PSEUDONYM_PREFIXES.contains(words.get(0));
     return words.stream()
         .skip(pseudonym ? 1 : 0)

@@ -59,6 +59,10 @@ final class ErasedWords {
   private final Meanings meanings;
   private final CaseIdentifiers before;
   private final CaseIdentifiers after;
+
+  /** Someone who refers as part of their work appears in other records, about other families. */
+  private final CaseIdentifiers withoutReferrers;
+
   private final RestrictedWords restricted;
 
   private final SafetyWords warnings;
@@ -108,12 +112,13 @@ final class ErasedWords {
             .collect(Collectors.toSet());
     restricted = RestrictedContent.in(journal).lostWith(answers::contains);
     warnings = new SafetyWords(data.history(), journal, left);
-    lostNames.names().addAll(before.withoutNames(after).names());
-    // Someone who refers as part of their work has other referrals, about other families.
+    CaseIdentifiers referrers = CaseIdentifiers.none();
     gone.stream()
         .flatMap(entry -> Referrer.detail(entry.event().answers(), Referrer.NAME).stream())
-        .forEach(lostNames.names()::remove);
-    lostNames.names().removeIf(name -> PersonName.sought(name).parts().size() < 2);
+        .forEach(referrers.names()::add);
+    withoutReferrers = before.withoutNames(referrers);
+    lostNames.names().addAll(withoutReferrers.withoutNames(after).names());
+    lostNames.names().removeIf(name -> PersonName.partsOf(name).size() < 2);
     searchBefore = new IdentifierSearch(before);
     searchAfter = new IdentifierSearch(after);
     gone.forEach(this::remember);
@@ -171,7 +176,7 @@ final class ErasedWords {
   /** Returns the last word of each full name that is erased. */
   Stream<String> surnames() {
     return before.withoutNames(after).names().stream()
-        .map(name -> PersonName.sought(name).parts())
+        .map(PersonName::partsOf)
         .filter(parts -> parts.size() > 1)
         .map(parts -> parts.get(parts.size() - 1))
         .distinct();
@@ -229,6 +234,21 @@ final class ErasedWords {
 
   boolean isInOwnText(JournalEvent event, String text) {
     return !inOwnText(event, text).equals(text);
+  }
+
+  /**
+   * Whether a text about this case keeps a word that may be an erased name, or an ordinary word.
+   */
+  boolean leavesDoubt(JournalEvent event, String text) {
+    String rest = inOwnText(event, text);
+    IndexedText left = new IndexedText(rest);
+    List<Hit> kept = searchAfter.in(left);
+    return searchBefore.in(left).stream()
+        .anyMatch(
+            hit ->
+                hit.mayBeOrdinaryWord(rest)
+                    && !isPartOfColleaguesName(hit, rest)
+                    && kept.stream().noneMatch(other -> explains(other, hit)));
   }
 
   /** Whether an answer records an erased detail of the same person again. */
@@ -291,7 +311,7 @@ final class ErasedWords {
         text,
         all.stream()
             .flatMap(search -> search.in(indexed).stream())
-            .filter(hit -> !isPartOfColleaguesName(hit, text))
+            .filter(hit -> !isPartOfColleaguesName(hit, text) && !hit.mayBeOrdinaryWord(text))
             .filter(hit -> hit.kind() != IdentifierKind.SIMILAR_NAME || misspeltToo)
             .toList(),
         kept.stream().flatMap(search -> search.in(indexed).stream()).toList());
@@ -303,7 +323,7 @@ final class ErasedWords {
    */
   boolean isInOtherText(String text) {
     IndexedText indexed = new IndexedText(text);
-    return new DistinctiveSearch(before)
+    return new DistinctiveSearch(withoutReferrers)
         .in(indexed).stream()
             .anyMatch(
                 hit ->

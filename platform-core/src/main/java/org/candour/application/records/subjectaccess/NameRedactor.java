@@ -1,12 +1,9 @@
 package org.candour.application.records.subjectaccess;
 
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
@@ -18,32 +15,28 @@ import org.candour.document.write.pdf.PlainPassages;
 import org.candour.engine.matching.WordIndex;
 
 /**
- * Replaces chosen names in generated text.
- *
- * <p>Each part of a name is replaced too, since records say "Sam" or "Mr Reed" more often than "Sam
- * Reed". A part is kept only within the requester's own full name, or as the month of a date.
+ * Replaces names in generated text, wherever the name check would find them. A part of a name is
+ * kept only within the requester's own full name.
  */
 public final class NameRedactor {
   /** The most names to redact from one bundle. */
   public static final int MAX_NAMES = 500;
 
   private static final String MARK = "[redacted]";
-  private static final Pattern DATE =
-      Pattern.compile("\\b\\d{1,2} (March|April|May|June|August) \\d{4}\\b");
 
-  private final List<PersonName> names;
-  private final Set<String> parts = new HashSet<>();
+  private final IdentifierSearch search;
   private final List<PersonName> requester;
 
-  /** Finds the names that nobody chose, and spares their use as everyday words. */
-  private final IdentifierSearch recorded;
+  /** What the user chose. Even the requester's name does not shield it. */
+  private final List<String> chosen;
 
-  NameRedactor(List<String> names, List<String> recordedNames, PersonQuery requester) {
-    this.recorded =
-        new IdentifierSearch(CaseIdentifiers.none().withNames(String.join(";", recordedNames)));
-    this.names = names.stream().map(PersonName::of).toList();
+  NameRedactor(List<String> chosen, List<String> recorded, PersonQuery requester) {
+    this.chosen = chosen;
     this.requester = requester.names().stream().filter(name -> name.words().size() > 1).toList();
-    this.names.forEach(this::addParts);
+    CaseIdentifiers names = CaseIdentifiers.none();
+    names.names().addAll(recorded);
+    chosen.stream().filter(NameRedactor::isName).forEach(names.names()::add);
+    this.search = new IdentifierSearch(names);
   }
 
   /** Why these names cannot be redacted, as a message to the user. */
@@ -51,22 +44,9 @@ public final class NameRedactor {
     return PersonQuery.problemWith(names, MAX_NAMES);
   }
 
-  /** An address or a telephone number is redacted only as a whole. */
-  private void addParts(PersonName name) {
-    if (String.join("", name.words()).chars().anyMatch(Character::isDigit)) {
-      return;
-    }
-    List<String> words = name.parts();
-    parts.addAll(words);
-    for (int i = 1; i < words.size(); i++) {
-      parts.add(words.get(i - 1) + words.get(i));
-    }
-    if (words.size() > 1) {
-      String first = words.get(0);
-      String last = words.get(words.size() - 1);
-      // As in email addresses and file names: "sreed", "samreed", "reedsam".
-      parts.addAll(List.of(first.charAt(0) + last, first + last, last + first));
-    }
+  /** Anything else, such as an address or a telephone number, is redacted only as a whole. */
+  private static boolean isName(String typed) {
+    return typed.chars().noneMatch(Character::isDigit) && !PersonName.partsOf(typed).isEmpty();
   }
 
   /** The paper with every text redacted, including the title that becomes its metadata. */
@@ -109,18 +89,18 @@ public final class NameRedactor {
 
   String redact(String text) {
     WordIndex words = new WordIndex(text);
-    BitSet hidden = new BitSet();
-    parts.forEach(
-        part -> words.findWord(part).forEach(span -> hidden.set(span.start(), span.end())));
-    recorded.in(new IndexedText(text)).stream()
+    BitSet found = new BitSet();
+    search.in(new IndexedText(text)).stream()
         .filter(hit -> hit.kind() == IdentifierKind.NAME)
-        .forEach(hit -> hidden.set(hit.start(), hit.end()));
+        .forEach(hit -> found.set(hit.start(), hit.end()));
+    BitSet hidden = (BitSet) found.clone();
     for (PersonName own : requester) {
       words.findPhrase(own.words()).forEach(span -> hidden.clear(span.start(), span.end()));
     }
-    DATE.matcher(text).results().forEach(date -> hidden.clear(date.start(), date.end()));
-    for (PersonName name : names) {
-      words.findPhrase(name.words()).forEach(span -> hidden.set(span.start(), span.end()));
+    for (String typed : chosen) {
+      words.findPhrase(PersonName.of(typed).words()).stream()
+          .filter(span -> !isName(typed) || found.get(span.start()))
+          .forEach(span -> hidden.set(span.start(), span.end()));
     }
     return replace(text, hidden);
   }

@@ -74,6 +74,26 @@ class IdentifierSearchTest {
         .toList();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "May we visit?|true",
+        "They will may be late.|true",
+        "The Will Trust rang.|true",
+        "It was said that okafor came.|true",
+        "okafor came late|false",
+        "May’s bag was found.|false",
+        "We met May.|false",
+        "Will May came.|false",
+        "Write to okafor@example.org.|false"
+      })
+  void says_when_a_match_may_be_an_ordinary_word(String text, boolean inDoubt) {
+    assertThat(Hit.withoutOverlaps(SEARCH.in(new IndexedText(text))))
+        .singleElement()
+        .matches(hit -> hit.mayBeOrdinaryWord(text) == inDoubt);
+  }
+
   private static List<IdentifierKind> kinds(String text) {
     return matches(SEARCH, TextBlock.of(TextLocation.BODY, text)).stream()
         .map(IdentifierMatch::kind)
