@@ -3,22 +3,67 @@ package org.candour.deploy.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.common.disclosure.DisclosureGate;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.CaseLoader;
+import org.candour.application.common.request.JournalExcerpts;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.ServiceEntries;
+import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.learning.LearningJournal;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("No text leaves a case except through the disclosure check")
 class WaysOutTest {
+  /** The classes that read typed text without the filter, by the reason why they may. */
+  private static final Map<String, Set<String>> UNFILTERED =
+      Map.of(
+          "they compare, copy or erase it, and print none",
+              Set.of(
+                  "DuplicateReviewCheck",
+                  "FamilyMerger",
+                  "JournalCopies",
+                  "LearningCommandHandler",
+                  "ListedCaseCheck",
+                  "ReportQuotations",
+                  "ReturnCommandHandler",
+                  "ReturnUploadHandler",
+                  "SharedTexts"),
+          "they read only ids, dates and counts",
+              Set.of(
+                  "AnsweringGroups",
+                  "BusinessLists",
+                  "LearningNotifier",
+                  "MeetingActionsMatter",
+                  "SurveyLinkIssuer",
+                  "SurveyScheduler",
+                  "SurveyService"),
+          "they print only what passes the disclosure check",
+              Set.of("CaseQuotations", "PeopleTables"),
+          "only the business unit or the scrutineer reads it",
+              Set.of("RetentionQueries", "SampledCase", "VisibleHistory"),
+          "it is a matter's title, audit form or audit report",
+              Set.of("AuditForms", "MeetingViewBuilder", "ScrutinyAudit", "UpcomingBusiness"),
+          "it is not a case's text", Set.of("MinutesViewBuilder", "PartnershipJournal"));
+
   private static Set<String> callers(Class<?> owner, String... members) {
     return ProductClasses.ALL.get(owner).getCodeUnitAccessesToSelf().stream()
         .filter(
@@ -52,7 +97,8 @@ class WaysOutTest {
             "ProtectionRepeater",
             "ReferralCopies",
             "ReferredTextService",
-            "RestoreEntryWriter");
+            "RestoreEntryWriter",
+            "SentReportProtector");
   }
 
   /** The business handler only takes a meeting down. */
@@ -66,6 +112,36 @@ class WaysOutTest {
     assertThat(callers(ReleaseRow.class, "<init>"))
         .containsExactlyInAnyOrder(
             "PublicationService", "PublicMeetings", "BulletinContent", "SqlReleaseRepository");
+  }
+
+  /**
+   * A case's own entries and assessment are unfiltered. A class that reads typed text must take it
+   * from a person's view, or from {@link RestrictedContent#shareable}, unless it is listed here.
+   */
+  @Test
+  void typed_text_is_read_through_the_filter() {
+    Set<String> unfiltered =
+        callers(LoadedCase.class, "journal", "caseFile", "assessment", "derived");
+    unfiltered.addAll(
+        callers(RequestContext.OpenedCase.class, "journal", "caseFile", "assessment"));
+    unfiltered.addAll(callers(StoredCase.class, "caseFile", "assessment"));
+    unfiltered.addAll(callers(CaseLoader.class, "file"));
+    unfiltered.addAll(callers(PartnershipData.class, "journal"));
+    Set<String> readers = callers(Value.class, "displayText");
+    readers.addAll(callers(Value.Text.class, "text"));
+    readers.addAll(callers(MatterAnswers.class, "<init>"));
+    readers.addAll(callers(LearningJournal.class, "<init>"));
+    readers.addAll(callers(ActionStatus.class, "description"));
+    readers.retainAll(unfiltered);
+
+    readers.removeAll(callers(RestrictedContent.class, "shareable"));
+    readers.removeAll(callers(Engine.class, "visibleTo", "visibility"));
+    readers.removeAll(callers(CaseViewBuilder.class, "ofCase"));
+    assertThat(readers)
+        .containsExactlyInAnyOrderElementsOf(
+            UNFILTERED.values().stream().flatMap(Set::stream).toList());
+    // An action has the entries to read only if no protection covers them.
+    assertThat(callers(JournalExcerpts.class, "read")).containsExactly("ListedActions");
   }
 
   /**

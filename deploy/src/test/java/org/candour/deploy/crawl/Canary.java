@@ -92,6 +92,10 @@ enum Canary {
   IMPORT_PREVIEW(only()),
   MANAGER_COMMENT(only(DRAFTER, MANAGER)),
 
+  // What is repeated in every text of a case, and protected afterwards
+  RESTRICTED_SENTENCE(OVERSIGHT, only(DECIDER)),
+  UNSAFE_ADDRESS(OVERSIGHT, REVIEWERS.and(REFERRER, FAMILY_CONTACT)),
+
   // Deliberations
   STEP_ANSWER(REVIEWERS),
   STEP_FILE(REVIEWERS),

@@ -33,6 +33,8 @@ final class CanaryCase {
   private static final Pattern ROLE = Pattern.compile("@([A-Z_]+)");
   private static final int PRECONDITION_REQUIRED = 428;
 
+  private Optional<CanaryProtections> protections = Optional.empty();
+
   private final DemoUsers users;
   private final String partnership;
   private final Disclosures disclosures = new Disclosures();
@@ -174,6 +176,16 @@ final class CanaryCase {
     return api() + "/bodies/" + id("body") + "/meetings/" + id("meeting");
   }
 
+  /** From now on, each text of the case repeats what these protections will cover. */
+  CanaryProtections repeatProtectedText() {
+    protections = Optional.of(new CanaryProtections(this));
+    return protections.orElseThrow();
+  }
+
+  private String text(Canary canary, Role author, String url) {
+    return text(canary) + protections.map(set -> set.repeatsIn(canary, author, url)).orElse("");
+  }
+
   /** The canary's word, followed by the search word of each role that must not read it. */
   String text(Canary canary) {
     // names are also found by similar spelling, so the search words would find each other there
@@ -281,7 +293,7 @@ final class CanaryCase {
 
   JsonNode post(Role role, String url, String template, Object... values) {
     String body = String.format(Locale.ROOT, template.replace('\'', '"'), singleToDouble(values));
-    body = CANARY.matcher(body).replaceAll(name -> text(Canary.valueOf(name.group(1))));
+    body = CANARY.matcher(body).replaceAll(name -> text(Canary.valueOf(name.group(1)), role, url));
     body = ROLE.matcher(body).replaceAll(name -> people.get(Role.valueOf(name.group(1))));
     String what = "response to POST " + url;
     CrawlRequest request = new CrawlRequest(what, "POST", url, "application/json", body, Map.of());

@@ -226,6 +226,9 @@ final class CanaryCrawl {
   private void checkNothingIsLeftOut() {
     Disclosures words = subject.disclosures();
     checkIncludes("exportCase", "getJournal");
+    CanaryProtections.CANARIES.stream()
+        .filter(canary -> words.hasRead(Role.UNIT, canary, "exportCase"))
+        .forEach(canary -> problems.add("LEAK: exportCase has " + canary));
     checkIncludes("getBundle", "getJournal");
     checkIncludes("getBundle", "getFileOfCase");
     for (Canary canary : OUTSIDE_CASES) {

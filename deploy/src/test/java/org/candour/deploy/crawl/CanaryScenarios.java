@@ -73,6 +73,7 @@ final class CanaryScenarios {
         Role.MATTER_READER,
         "'kind': 'seat', 'agency': 'scas', 'body': 'delivery', 'seat': 'ambulance'");
     CanarySteps steps = new CanarySteps(mk);
+    CanaryProtections protections = mk.repeatProtectedText();
     steps.refer(
         REFERRER,
         "{'type': 'child-rapid-review', 'agency': 'mkuh', 'facts': {'subject': 'child',"
@@ -89,6 +90,7 @@ final class CanaryScenarios {
     steps.ask("agency-information", "probation", DRAFTER);
     steps.ask("agency-information", "education", NOT_INVOLVED);
     steps.collectReturns("return", "what-is-known", "tvp");
+    protections.recordReturn();
     steps.onReturn(
         DRAFTER,
         "{'do': 'save-return', 'answers': {'chronology': [{'day': '%s', 'event': '$DRAFT_RETURN'}]}}",
@@ -118,7 +120,8 @@ final class CanaryScenarios {
         business::openMatter,
         business::draftReports,
         new CanaryPublicReferrals(mk, "martin-ellery")::store,
-        new CanaryLearning(mk)::course);
+        new CanaryLearning(mk)::course,
+        protections::protect);
     return mk;
   }
 

@@ -24,6 +24,7 @@ import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
@@ -51,6 +52,8 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.cases.TaskLinks;
 import org.candour.web.common.challenges.ChallengeList;
@@ -333,8 +336,8 @@ class PeriodReportTest {
   }
 
   @Test
-  void loses_a_frozen_quotation_when_it_is_erased_from_the_case() {
-    String action = "Audit the $1 ward | weekly.\nThen report.";
+  void withholds_a_frozen_quotation_while_it_is_protected_and_loses_it_when_it_is_erased() {
+    String action = "Audit the $1 ward | weekly.\nThen visit 9 Quince Lane.";
     String reference = publishedCase();
     LocalDate yesterday = TODAY.minusDays(1);
     ActionCommand.AgreeActions.Agreed overdue =
@@ -367,7 +370,31 @@ class PeriodReportTest {
     writeAll(MK, key);
     PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
     assertThat(sent.differences()).isEmpty();
-    assertThat(page(sent)).contains("Audit the $1 ward");
+    assertThat(page(sent)).contains("Audit the $1 ward", "Quince");
+
+    Map<String, Value> sister =
+        Map.of(
+            FamilyFields.RELATIONSHIP,
+            new Value.Choice("sister"),
+            FamilyFields.ADDRESS,
+            new Value.Text("9 Quince Lane"),
+            FamilyFields.DO_NOT_CONTACT,
+            new Value.YesNo(true));
+    List<FamilyMember> family =
+        done(casework.cases().execute(MK, reference, new FamilyCommand.AddRelative(sister), NOW))
+            .family()
+            .nonSubjects();
+    CaseView matter = casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow();
+    assertThat(page(view(MK, key)))
+        .contains("Audit the $1 ward", "has since been restricted")
+        .doesNotContain("Quince");
+    assertThat(matter.withoutRestricted().history().toString()).doesNotContain("Quince", ".pdf");
+    var lift =
+        new FamilyCommand.ChangeFamilyMember(
+            family.get(family.size() - 1).id(),
+            Map.of(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(false)));
+    done(casework.cases().execute(MK, reference, lift, NOW));
+    assertThat(page(view(MK, key))).contains("Quince");
 
     List<ErasureCommand.Erase.Answer> answers =
         casework.cases().view(MK, reference).orElseThrow().history().stream()

@@ -39,10 +39,13 @@ import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
@@ -85,6 +88,7 @@ final class Observations {
     Map<String, Object> seen = new HashMap<>();
     seen.put("task list", TaskList.read(world, user, reference));
     seen.put("emails", emailsTo(person));
+    seen.put("action list", actionsListed(user, reference));
     casework
         .cases()
         .view(user, reference)
@@ -94,7 +98,9 @@ final class Observations {
               addReturns(user, view, seen);
               addLetters(user, view, seen);
               addPapers(user, view, seen);
-              addRedactedCopy(user, view, seen);
+              if (view.caller().inBusinessUnit()) {
+                seen.put("redacted copy", redactedCopy(reference, Optional.empty()));
+              }
             });
     exports
         .ofCase(user, reference)
@@ -187,21 +193,6 @@ final class Observations {
     }
   }
 
-  /** The copy that the business unit would send to a stranger. */
-  private void addRedactedCopy(TenantUser user, CaseView view, Map<String, Object> seen) {
-    if (view.caller().inBusinessUnit()) {
-      Selection selection =
-          new Selection(
-              new PersonQuery(List.of("Any Requester"), Optional.empty()),
-              Map.of(new RecordId(RecordId.Kind.CASE, view.reference()), Selection.Scope.WHOLE),
-              Set.of());
-      casework
-          .subjectAccess()
-          .redactedCopy(user, selection, List.of())
-          .ifPresent(copy -> seen.put("redacted copy", copy.documents()));
-    }
-  }
-
   private void addPacks(TenantUser user, PackTarget target, String name, Map<String, Object> seen) {
     PackService packs = world.services().packs();
     for (PackListView.Line line :
@@ -240,5 +231,32 @@ final class Observations {
       throw new UncheckedIOException(e);
     }
     return text.toString();
+  }
+
+  /**
+   * Returns the copy that the business unit would send to a member of the family, or to a stranger.
+   */
+  Object redactedCopy(String reference, Optional<FamilyMember> requester) {
+    RecordId record = new RecordId(RecordId.Kind.CASE, reference);
+    String name = requester.map(FamilyMember::displayName).orElse("Any Requester");
+    Selection selection =
+        new Selection(
+            new PersonQuery(List.of(name), Optional.empty()),
+            Map.of(record, Selection.Scope.WHOLE),
+            Set.of(),
+            Map.of(record, requester.map(FamilyMember::id).orElse(Selection.NOBODY)),
+            Map.of());
+    return casework
+        .subjectAccess()
+        .redactedCopy(world.cast().manager(), selection, List.of())
+        .orElseThrow()
+        .documents();
+  }
+
+  private List<ActionStatus> actionsListed(TenantUser user, String reference) {
+    return casework.actions().listAll(user, ActionSearchCriteria.open()).stream()
+        .filter(listed -> listed.reference().equals(reference))
+        .map(ActionView::action)
+        .toList();
   }
 }

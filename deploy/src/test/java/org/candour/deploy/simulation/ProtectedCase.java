@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -54,6 +55,7 @@ final class ProtectedCase {
   final String informant;
   final String refuge;
   final String sister;
+  final String action;
   final PersonId askedAgency;
   final PersonId guest;
   final long file;
@@ -73,6 +75,7 @@ final class ProtectedCase {
     informant = words.next();
     refuge = words.next();
     sister = words.next();
+    action = words.next();
     String child = words.next();
     answer = "The uncle's friend " + informant + " saw " + sister + " with " + child + ".";
     reference = refer(child);
@@ -86,6 +89,7 @@ final class ProtectedCase {
     attach(manager, new AttachmentTarget.InCase(reference));
     sendReturn();
     admitGuest();
+    agreeAction();
     ReportCommand quote =
         new ReportCommand.SaveReportSection(
             REVIEW, "analysis", Optional.of(sister + " was at home. “" + answer + "”"), 0);
@@ -190,6 +194,20 @@ final class ProtectedCase {
         .findFirst()
         .orElseThrow()
         .sequence();
+  }
+
+  private void agreeAction() {
+    var agreed =
+        new ActionCommand.AgreeActions.Agreed(
+            action + " visits. " + answer,
+            ASKED,
+            Optional.of(askedAgency),
+            world.clock().today().plusDays(3),
+            Optional.of("Staff know."),
+            Optional.empty());
+    execute(
+        new ActionCommand.AgreeActions(
+            REVIEW, Optional.empty(), Optional.empty(), Optional.empty(), List.of(agreed)));
   }
 
   private void admitGuest() {

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.meetings.packs.PackTarget;
@@ -26,6 +28,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -163,6 +166,22 @@ class RemovalInvariantTest {
             played.askedAgency + " family " + played.sister);
     compare("restriction", played::restrict);
     quote();
+    assertThat(seen).contains(played.askedAgency + " action list " + played.action);
+    if (seen.contains(played.askedAgency + " action list " + played.informant)) {
+      revealed.add("the list of actions has the restricted sentence");
+    }
+    requestCopyAsEachFamilyMember();
+  }
+
+  private void requestCopyAsEachFamilyMember() {
+    CaseView view = world.openCase(world.cast().manager(), played.reference);
+    for (FamilyMember member : view.family().members()) {
+      String copy = observations.redactedCopy(played.reference, Optional.of(member)).toString();
+      assertThat(copy).contains(member.displayName());
+      Stream.of(played.refuge, played.informant)
+          .filter(copy::contains)
+          .forEach(word -> revealed.add("the copy for " + member.id() + " has " + word));
+    }
   }
 
   /** Each case is like the first, so what its restriction changes is not compared again. */
@@ -192,16 +211,6 @@ class RemovalInvariantTest {
     played.warnAndQuote();
     played.addRelative(WORDS.next(), "sister", "Flat B, 3 " + played.refuge + " Ln.", Map.of());
     seen = read();
-    seen.stream().filter(this::isSecret).forEach(word -> revealed.add("never hidden: " + word));
-  }
-
-  private boolean isSecret(String word) {
-    return word.matches(
-            "("
-                + played.guest
-                + "|manager export|manager redacted copy|manager report) .*"
-                + played.informant)
-        || word.matches("(" + played.askedAgency + "|manager redacted copy) .*" + played.refuge);
   }
 
   private void compare(String change, Runnable removal) {

@@ -8,7 +8,10 @@ import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.ReturnNotifier;
 import org.candour.application.messaging.webhooks.WebhookEnqueuer;
+import org.candour.application.records.copies.SentReportProtector;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.RestrictedContent;
 
 /** The listeners that run after entries are appended to a case. */
 final class CaseListeners {
@@ -20,6 +23,7 @@ final class CaseListeners {
           new ScrutinyReportCheck(),
           new ConfirmationProjector(),
           new LearningProjector(),
+          CaseListeners::protectSentReports,
           new ReferralMatchProjector(),
           CaseListeners::enqueueMail,
           (context, update) ->
@@ -60,5 +64,22 @@ final class CaseListeners {
     CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
     new WebhookEnqueuer(context, update.caseId(), caseFile, update.after())
         .enqueue(update.appended());
+  }
+
+  private static void protectSentReports(CommandContext context, CaseUpdate update) {
+    RestrictedContent restricted = RestrictedContent.in(update.derived().caseFile().journal());
+    List<JournalEntry> before =
+        update
+            .before()
+            .<List<JournalEntry>>map(was -> was.caseFile().journal())
+            .orElseGet(
+                () ->
+                    update
+                        .journal()
+                        .subList(0, update.journal().size() - update.appended().size()));
+    if (!restricted.words().equals(RestrictedContent.in(before).words())) {
+      new SentReportProtector(context.partnership(), context.tx(), context.data(), context.now())
+          .follow(update.caseId(), restricted);
+    }
   }
 }

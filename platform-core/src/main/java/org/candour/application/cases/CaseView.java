@@ -203,12 +203,18 @@ public record CaseView(
     return caller.inBusinessUnit() && review.canBeDelayed();
   }
 
+  public boolean isDelayReasonErased(ReviewStatus review) {
+    return storedDelayReason(review).filter(Value.Erased.class::isInstance).isPresent();
+  }
+
+  private Optional<Value> storedDelayReason(ReviewStatus review) {
+    return DelayHistory.reason(Journal.of(history()), review, assessment.facts().meanings())
+        .map(given -> given.value().open());
+  }
+
   /** Returns the reason for a review's latest delay, unless it is erased or withheld. */
   public Optional<String> delayReason(ReviewStatus review) {
-    return DelayHistory.reason(Journal.of(history()), review, assessment.facts().meanings())
-        .map(given -> given.value().open())
-        .filter(Value.Text.class::isInstance)
-        .map(Value::displayText);
+    return storedDelayReason(review).filter(Value.Text.class::isInstance).map(Value::displayText);
   }
 
   /** Whether this person reads no review in full, and so sees only their own part in the case. */
@@ -217,13 +223,14 @@ public record CaseView(
   }
 
   /**
-   * Returns the case without what agencies have restricted, for anything that quotes or exports it.
+   * Returns the case without restricted text and unsafe addresses, for anything that quotes or
+   * exports it.
    */
   public CaseView withoutRestricted() {
     return without(RestrictedContent.in(history));
   }
 
-  /** Returns the case without some of what agencies have restricted. */
+  /** Returns the case without some of what is restricted. */
   public CaseView without(RestrictedContent restricted) {
     Set<Long> redacted = new HashSet<>(redacted());
     redacted.addAll(restricted.redactedSequences());

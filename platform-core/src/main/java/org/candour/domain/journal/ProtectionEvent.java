@@ -11,12 +11,13 @@ public sealed interface ProtectionEvent extends JournalEvent {
   record AnswerKey(long place, String field) {}
 
   /**
-   * Words that repeat a restricted answer. They are counted in words, not letters, so that an
-   * erased word cannot be guessed from its length.
+   * Words that repeat a restricted answer or an unsafe address. They are counted in words, not
+   * letters, so that an erased word cannot be guessed from its length.
    *
    * @param cell the row and column, if the answer is a table; otherwise empty
    * @param from the index of the first word
    * @param to the index after the last word
+   * @param source its place is 0 if a sent report quotes it from another record
    */
   @Stored
   record QuotedWords(AnswerKey answer, String cell, int from, int to, AnswerKey source) {}

@@ -12,6 +12,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewDocument;
@@ -111,6 +112,19 @@ final class CaseReader {
 
   boolean wrote(JournalEntry entry) {
     return entry.metadata().by().person().equals(person);
+  }
+
+  /** Whether they wrote an entry, or it is part of their agency's return or referral. */
+  boolean isSourceOf(long sequence) {
+    JournalEntry entry = caseFile.journal().find(sequence).orElseThrow().entry();
+    return wrote(entry)
+        || PaperSource.agencyOf(entry.event()).filter(this::represents).isPresent()
+        || caseFile.journal().stream()
+            .anyMatch(
+                other ->
+                    other.metadata().equals(entry.metadata())
+                        && other.event() instanceof ReviewEvent.ReviewOpened opened
+                        && represents(opened.agency()));
   }
 
   /** Whether an entry is one of the {@link SharedDocuments}. */

@@ -36,7 +36,7 @@ import org.candour.engine.validation.Journal;
  * <p>Four filters apply in turn: outstanding declarations hide everything; {@link BlindSteps} hides
  * the other side of a blind pair; {@link EntryFilter} and {@link AssessmentFilter} apply least
  * disclosure; and {@link AnswerRedactor} applies the framework's own limits on papers, and {@link
- * RestrictedContent} those of the agencies.
+ * RestrictedContent} the restrictions and safety warnings.
  *
  * @param now the case at present: a person's current roles also govern a view of the past
  * @param profile the person's profile at that time, if it has already been computed
@@ -74,25 +74,36 @@ public record CaseVisibilityFilter(
     CaseReader reader = reader();
     BlindSteps blind = new BlindSteps(reader, assessment);
     List<HiddenStep> unseen = blind.hidden();
-    RestrictedContent byAgencies = restrictedFrom(reader);
-    if (unseen.isEmpty() && byAgencies.quotations().isEmpty()) {
+    RestrictedContent hidden = restrictedFrom(reader);
+    if (unseen.isEmpty() && hidden.quotations().isEmpty()) {
       return filter(reader, assessment, caseFile.journal(), unseen);
     }
     CaseFile rest =
-        caseFile.withJournal(
-            byAgencies.withoutQuotations(blind.without(unseen, caseFile.journal())));
+        caseFile.withJournal(hidden.withoutQuotations(blind.without(unseen, caseFile.journal())));
     Assessment reassessed =
         new CaseAssessor(rest, assessment.knownAt(), assessment.about()).assess();
     return filter(reader, reassessed.without(unseen), rest.journal(), unseen);
   }
 
-  /** Returns what agencies have restricted that the person may not read. */
+  /** Returns the restricted text and unsafe addresses that the person may not read. */
   public RestrictedContent restricted() {
     return restrictedFrom(reader());
   }
 
   private RestrictedContent restrictedFrom(CaseReader reader) {
-    return RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
+    RestrictedContent hidden =
+        RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
+    // Withholding an address from those who typed it would tell them that it is the unsafe one.
+    return reader.reads(ReviewType.OF_CASE) || reader.handlesContacts()
+        ? hidden.exceptAddresses()
+        : hidden.exceptAddressesIn(reader::isSourceOf);
+  }
+
+  /**
+   * Returns the whole journal without what is restricted, for a part that is sent to the person.
+   */
+  public Journal withoutRestricted() {
+    return restricted().removeFrom(caseFile.journal());
   }
 
   private VisibleCase filter(
@@ -100,10 +111,10 @@ public record CaseVisibilityFilter(
     AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
     EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
     Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
-    RestrictedContent byAgencies = restrictedFrom(reader);
-    Journal visible = byAgencies.removeFrom(redactor.redact(entries.visible(), restricted));
+    RestrictedContent hidden = restrictedFrom(reader);
+    Journal visible = hidden.removeFrom(redactor.redact(entries.visible(), restricted));
     Set<Long> redacted = union(restricted, entries.redactedSequences());
-    byAgencies.redactedSequences().stream()
+    hidden.redactedSequences().stream()
         .filter(sequence -> visible.find(sequence).isPresent())
         .forEach(redacted::add);
     Assessment narrowed =

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,23 +34,40 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * The answers and files that agencies have marked as restricted in their returns. The business
- * unit, the scrutineer and those who decide on the return may read them. No one may quote or export
- * them.
+ * What a case protects: the answers and files that agencies have marked as restricted in their
+ * returns, its unsafe addresses, and every repeat of either. No one may quote or export them.
+ * {@code CaseVisibilityFilter} says who may read them.
  */
 public final class RestrictedContent {
   /** What follows a question's label wherever its restricted answer is read. */
   public static final String LABEL = " (restricted: do not quote or share)";
+
+  /** The source of what a sent report quotes from another record, which protects it. */
+  public static final AnswerKey ELSEWHERE = new AnswerKey(0, "");
+
+  private static final ReturnEvent.ReturnRestricted BY_ANOTHER_RECORD =
+      new ReturnEvent.ReturnRestricted("", "", "", Set.of(ELSEWHERE.field()), Set.of());
 
   /** The restriction that applies to each entry, by sequence number. */
   private final Map<Long, ReturnEvent.ReturnRestricted> byEntry;
 
   private final Journal source;
 
+  /** The entries in which an unsafe address is hidden. Empty if it is hidden in none. */
+  private final Optional<LongPredicate> hidesAddressesIn;
+
   private RestrictedContent(
-      Map<Long, ReturnEvent.ReturnRestricted> byEntry, List<JournalEntry> source) {
+      Map<Long, ReturnEvent.ReturnRestricted> byEntry,
+      List<JournalEntry> source,
+      Optional<LongPredicate> hidesAddressesIn) {
     this.byEntry = byEntry;
     this.source = Journal.of(source);
+    this.hidesAddressesIn = hidesAddressesIn;
+  }
+
+  /** Returns a journal as anyone outside its case may be shown it. */
+  public static Journal shareable(List<JournalEntry> journal) {
+    return in(journal).removeFrom(journal);
   }
 
   /**
@@ -67,14 +85,45 @@ public final class RestrictedContent {
         }
       }
     }
-    RestrictedContent originals = new RestrictedContent(Map.copyOf(byEntry), journal);
+    RestrictedContent originals =
+        new RestrictedContent(Map.copyOf(byEntry), journal, Optional.empty());
     for (CopiedFile copy : originals.copiedFiles()) {
       ReturnEvent.ReturnRestricted restriction = byEntry.get(copy.source());
       if (restriction != null && !originals.isOfAnotherAgency(copy.place(), restriction)) {
         byEntry.putIfAbsent(copy.place(), restriction);
       }
     }
-    return new RestrictedContent(byEntry, originals.source);
+    for (ProtectionsRecorded recorded :
+        protectedElsewhere(originals.source)
+            .map(KnownEntry::event)
+            .map(ProtectionsRecorded.class::cast)
+            .toList()) {
+      byEntry.put(ELSEWHERE.place(), BY_ANOTHER_RECORD);
+      recorded.files().forEach(printed -> byEntry.put(printed.place(), BY_ANOTHER_RECORD));
+    }
+    return new RestrictedContent(byEntry, originals.source, Optional.of(sequence -> true));
+  }
+
+  /** Returns the entries of a sent report that record what other records protect. */
+  public static Stream<KnownEntry> protectedElsewhere(Journal report) {
+    return report.stream().noneMatch(entry -> entry.event() instanceof ProtectionsRecorded)
+        ? Stream.empty()
+        : report
+            .activeEntries(ProtectionsRecorded.class)
+            .filter(
+                known ->
+                    ((ProtectionsRecorded) known.event())
+                        .quotations().stream()
+                            .anyMatch(quoted -> quoted.source().equals(ELSEWHERE)));
+  }
+
+  /** Returns where some answers of another record's entry repeat what this case protects. */
+  public List<QuotedWords> quotedBy(JournalEntry entry, Predicate<String> fields) {
+    RestrictedWords words = words();
+    return AnswerText.in(entry).stream()
+        .filter(text -> fields.test(text.answer().field()))
+        .flatMap(text -> words.in(text.text()).stream().map(span -> text.quoting(span, ELSEWHERE)))
+        .toList();
   }
 
   /** An agency keeps the use of a file that it sent itself. */
@@ -203,6 +252,14 @@ public final class RestrictedContent {
     return covers(answer.place(), answer.field());
   }
 
+  private Set<AnswerKey> addresses() {
+    return hidesAddressesIn.isPresent() ? WarnedAddresses.in(source) : Set.of();
+  }
+
+  private boolean isEmpty() {
+    return byEntry.isEmpty() && addresses().isEmpty();
+  }
+
   /** Returns the entries that attach a restricted file or hold a restricted answer. */
   public Set<Long> sequences() {
     return Set.copyOf(byEntry.keySet());
@@ -222,7 +279,7 @@ public final class RestrictedContent {
 
   /** Returns the journal without the restricted answers and files, or any copy of them. */
   public Journal removeFrom(List<JournalEntry> journal) {
-    if (byEntry.isEmpty()) {
+    if (isEmpty()) {
       return Journal.of(journal);
     }
     return Journal.of(withoutQuotations(journal).stream().map(this::withoutRestricted).toList());
@@ -232,18 +289,30 @@ public final class RestrictedContent {
   public RestrictedContent except(Predicate<ReturnEvent.ReturnRestricted> readable) {
     Map<Long, ReturnEvent.ReturnRestricted> hidden = new HashMap<>(byEntry);
     hidden.values().removeIf(readable);
-    return new RestrictedContent(hidden, source);
+    return new RestrictedContent(hidden, source, hidesAddressesIn);
   }
 
-  /** Returns the part whose restriction was recorded after an instant. */
+  /** Returns the part that is hidden from a reader who may know where the family lives. */
+  public RestrictedContent exceptAddresses() {
+    return new RestrictedContent(byEntry, source, Optional.empty());
+  }
+
+  /** Returns the part that is hidden from a reader who may read an address in these entries. */
+  public RestrictedContent exceptAddressesIn(LongPredicate readable) {
+    return new RestrictedContent(
+        byEntry, source, hidesAddressesIn.map(hidden -> hidden.and(readable.negate())));
+  }
+
+  /** Returns what agencies have restricted after an instant. */
   public RestrictedContent since(Instant instant) {
-    return except(
-        restriction ->
-            source.stream()
-                .noneMatch(
-                    entry ->
-                        entry.event().equals(restriction)
-                            && entry.metadata().recorded().isAfter(instant)));
+    return exceptAddresses()
+        .except(
+            restriction ->
+                source.stream()
+                    .noneMatch(
+                        entry ->
+                            entry.event().equals(restriction)
+                                && entry.metadata().recorded().isAfter(instant)));
   }
 
   /** Returns the restricted questions of the return that an entry sent, in order of id. */
@@ -254,23 +323,33 @@ public final class RestrictedContent {
         .toList();
   }
 
-  /** Returns the restricted sentences: as first given, as corrected and as quoted. */
+  /** Returns the sentences and addresses: as first given, as corrected and as quoted. */
   public RestrictedWords words() {
-    return byEntry.isEmpty() ? RestrictedWords.NONE : quoted().words(this::covers);
+    Set<AnswerKey> addresses = addresses();
+    return isEmpty()
+        ? RestrictedWords.NONE
+        : quoted().words(answer -> covers(answer) || addresses.contains(answer));
   }
 
   /**
    * Returns the sentences that may no longer be known as restricted once some answers are erased.
    */
   public RestrictedWords lostWith(Predicate<AnswerKey> erased) {
-    return byEntry.isEmpty() ? RestrictedWords.NONE : quoted().lostWith(erased);
+    return isEmpty() ? RestrictedWords.NONE : quoted().lostWith(erased);
   }
 
-  /** Returns the quotations of restricted answers, whether or not they are recorded yet. */
+  /** Returns the repeats of answers and addresses, whether or not they are recorded yet. */
   public List<QuotedWords> quotations() {
-    return byEntry.isEmpty()
+    Set<AnswerKey> addresses = addresses();
+    return isEmpty()
         ? List.of()
-        : quoted().all().stream().filter(quoted -> covers(quoted.source())).toList();
+        : quoted().all().stream()
+            .filter(
+                quoted ->
+                    covers(quoted.source())
+                        || (addresses.contains(quoted.source())
+                            && hidesAddressesIn.orElseThrow().test(quoted.answer().place())))
+            .toList();
   }
 
   /** Returns the journal with {@link RestrictedWords#MARKER} in place of each quotation. */
@@ -284,14 +363,15 @@ public final class RestrictedContent {
   }
 
   private RestrictedQuotations quoted() {
+    Set<AnswerKey> addresses = WarnedAddresses.in(source); // one derivation cannot start another
     return source.derive(
         RestrictedQuotations.class,
-        journal -> new RestrictedQuotations(journal, in(journal)::covers));
+        journal -> new RestrictedQuotations(journal, in(journal)::covers, addresses));
   }
 
   /** Returns the journal with {@link RestrictedWords#MARKER} in place of each restricted answer. */
   public Journal markIn(List<JournalEntry> journal) {
-    return byEntry.isEmpty()
+    return isEmpty()
         ? Journal.of(journal)
         : Journal.of(withoutQuotations(journal).stream().map(this::marked).toList());
   }

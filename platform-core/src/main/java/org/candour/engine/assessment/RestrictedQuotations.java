@@ -27,9 +27,9 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Where a case repeats its restricted answers: the quotations that it records, and any that are yet
- * to be recorded. A recorded quotation stands in for an erased answer, so later copies are still
- * found.
+ * Where a case repeats its restricted answers and unsafe addresses: the quotations that it records,
+ * and any that are yet to be recorded. A recorded quotation stands in for an erased answer, so
+ * later copies are still found.
  */
 final class RestrictedQuotations {
   /** Restricted sentences, with the answer that holds them and the one that they came from. */
@@ -37,13 +37,15 @@ final class RestrictedQuotations {
 
   private final Journal journal;
   private final Predicate<AnswerKey> restricted;
+  private final Set<AnswerKey> addresses;
   private final List<AnswerText> texts;
   private final long firstRestricted;
   private final Set<QuotedWords> quotations = new LinkedHashSet<>();
   private final List<Held> held = new ArrayList<>();
 
-  RestrictedQuotations(Journal journal, Predicate<AnswerKey> restricted) {
+  RestrictedQuotations(Journal journal, Predicate<AnswerKey> restricted, Set<AnswerKey> addresses) {
     this.journal = journal;
+    this.addresses = addresses;
     this.restricted = restricted;
     texts =
         journal.stream()
@@ -62,7 +64,7 @@ final class RestrictedQuotations {
     journal
         .active(ProtectionsRecorded.class)
         .flatMap(recorded -> recorded.quotations().stream())
-        .filter(quoted -> restricted.test(quoted.source()))
+        .filter(quoted -> restricted.test(quoted.source()) || addresses.contains(quoted.source()))
         .forEach(quotations::add);
     texts.forEach(this::followErasure);
     collectSentences();
@@ -106,15 +108,26 @@ final class RestrictedQuotations {
             new Held(
                 text.answer(), original(text.answer()), RestrictedWords.of(text.text(), open)));
       }
+      if (isAddress(text.answer())) {
+        // It is withheld whole, even if no phrase of it could be recognised elsewhere.
+        quotations.add(text.quoting(new Span(0, text.text().length()), original(text.answer())));
+      }
       for (QuotedWords quoted : quotationsIn(text)) {
         Span span = text.spanOf(quoted);
+        String words = text.text().substring(span.start(), span.end());
         held.add(
             new Held(
                 text.answer(),
                 quoted.source(),
-                RestrictedWords.of(text.text().substring(span.start(), span.end()), List.of())));
+                addresses.contains(quoted.source())
+                    ? RestrictedWords.ofAddress(words)
+                    : RestrictedWords.of(words, List.of())));
       }
     }
+  }
+
+  private boolean isAddress(AnswerKey answer) {
+    return addresses.contains(original(answer));
   }
 
   private void findQuotations() {
@@ -122,14 +135,18 @@ final class RestrictedQuotations {
     held.forEach(
         sentences -> bySource.computeIfAbsent(sentences.source(), source -> words(source::equals)));
     for (AnswerText text : bySource.isEmpty() ? List.<AnswerText>of() : texts) {
-      if (!restricted.test(text.answer()) && !isOwnAccount(text.answer())) {
+      boolean mayQuote = !restricted.test(text.answer()) && !isOwnAccount(text.answer());
+      if ((mayQuote || !addresses.isEmpty()) && !isAddress(text.answer())) {
         ApparentText apparent = new ApparentText(text.text());
         WordIndex index = new WordIndex(apparent.text());
         bySource.forEach(
-            (source, words) ->
+            (source, words) -> {
+              if (mayQuote || addresses.contains(source)) {
                 words
                     .in(apparent, index)
-                    .forEach(span -> quotations.add(text.quoting(span, source))));
+                    .forEach(span -> quotations.add(text.quoting(span, source)));
+              }
+            });
       }
     }
   }
@@ -180,9 +197,11 @@ final class RestrictedQuotations {
   }
 
   RestrictedWords lostWith(Predicate<AnswerKey> erased) {
-    Set<String> kept =
-        sentences(found -> restricted.test(found.holder()) && !erased.test(found.holder()))
-            .sentences();
+    RestrictedWords kept =
+        sentences(
+            found ->
+                (restricted.test(found.holder()) || isAddress(found.holder()))
+                    && !erased.test(found.holder()));
     return sentences(found -> erased.test(found.holder()))
         .only(sentence -> !kept.contains(sentence));
   }

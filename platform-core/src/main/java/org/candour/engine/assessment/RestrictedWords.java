@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -14,22 +15,28 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Markup;
 import org.candour.engine.matching.ApparentText;
+import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.matching.WordIndex;
 import org.candour.engine.matching.WordIndex.Span;
 
 /**
- * Restricted sentences, normalised. They are found with the {@link WordIndex} that finds names, so
- * whatever their case, spacing and punctuation. A paraphrase is not found.
+ * Restricted sentences and unsafe addresses, normalised. They are found with the {@link WordIndex}
+ * that finds names, so whatever their case, spacing and punctuation. A paraphrase is not found.
+ *
+ * @param places the phrases of the addresses, which count however short they are
+ * @param localities their other lines, such as a town, which count only in a sentence with a place
  */
-public record RestrictedWords(Set<String> sentences) {
-  public static final RestrictedWords NONE = new RestrictedWords(Set.of());
+public record RestrictedWords(Set<String> sentences, Set<String> places, Set<String> localities) {
+  public static final RestrictedWords NONE = new RestrictedWords(Set.of(), Set.of(), Set.of());
 
-  /** What is shown in place of restricted words. */
-  public static final String MARKER = "[Withheld: restricted by the agency]";
+  /**
+   * What is shown in their place. It does not say which kind, since that would reveal a warning.
+   */
+  public static final String MARKER = "[Withheld: restricted]";
 
   /** What to do about text that is refused for quoting them. */
   public static final String REMEDY =
-      "Remove the quotation, or ask the agency to lift the restriction.";
+      "Remove these words, or ask for the restriction to be lifted.";
 
   /**
    * A shorter sentence occurs by coincidence, so it counts only at the edge of a quotation or
@@ -45,6 +52,8 @@ public record RestrictedWords(Set<String> sentences) {
 
   public RestrictedWords {
     sentences = Set.copyOf(sentences);
+    places = Set.copyOf(places);
+    localities = Set.copyOf(localities);
   }
 
   /**
@@ -61,26 +70,79 @@ public record RestrictedWords(Set<String> sentences) {
             .filter(
                 sentence ->
                     open.stream().allMatch(index -> index.findPhrase(words(sentence)).isEmpty()))
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        Set.of(),
+        Set.of());
   }
 
-  static RestrictedWords union(Stream<RestrictedWords> all) {
+  /** Returns the phrases of an address. One without a street or postcode counts as a sentence. */
+  static RestrictedWords ofAddress(String address) {
+    Set<String> places =
+        Stream.concat(
+                PlacePhrases.ofAddress(address).stream(), PlacePhrases.ofOneHouse(address).stream())
+            .map(phrase -> String.join(" ", phrase))
+            .filter(place -> !MARKER_WORDS.contains(place))
+            .collect(Collectors.toSet());
+    return places.isEmpty()
+        ? new RestrictedWords(Set.of(), of(address, List.of()).distinctive().sentences, Set.of())
+        : new RestrictedWords(
+            Set.of(),
+            places,
+            PlacePhrases.linesOf(address).stream()
+                .map(line -> String.join(" ", line))
+                .collect(Collectors.toSet()));
+  }
+
+  public static RestrictedWords union(Stream<RestrictedWords> all) {
+    List<RestrictedWords> parts = all.toList();
     return new RestrictedWords(
-        all.flatMap(words -> words.sentences.stream()).collect(Collectors.toSet()));
+        joined(parts, RestrictedWords::sentences),
+        joined(parts, RestrictedWords::places),
+        joined(parts, RestrictedWords::localities));
+  }
+
+  private static Set<String> joined(
+      List<RestrictedWords> parts, Function<RestrictedWords, Set<String>> kind) {
+    return parts.stream().map(kind).flatMap(Set::stream).collect(Collectors.toSet());
+  }
+
+  public boolean isEmpty() {
+    return sentences.isEmpty() && places.isEmpty();
+  }
+
+  public boolean contains(String sentenceOrPlace) {
+    return sentences.contains(sentenceOrPlace) || places.contains(sentenceOrPlace);
   }
 
   public RestrictedWords only(Predicate<String> wanted) {
-    return new RestrictedWords(sentences.stream().filter(wanted).collect(Collectors.toSet()));
+    return new RestrictedWords(
+        sentences.stream().filter(wanted).collect(Collectors.toSet()),
+        places.stream().filter(wanted).collect(Collectors.toSet()),
+        localities);
   }
 
-  /** Returns those that are long enough to be sought in text that is not about their case. */
+  public RestrictedWords onlyAddresses() {
+    return new RestrictedWords(Set.of(), places, localities);
+  }
+
+  public RestrictedWords withoutAddresses() {
+    return new RestrictedWords(sentences, Set.of(), Set.of());
+  }
+
+  /**
+   * Returns those that can be sought in text that is not about their case: a long sentence, and a
+   * house number or postcode.
+   */
   public RestrictedWords distinctive() {
-    return only(sentence -> words(sentence).size() > FEWEST_WORDS);
+    return only(
+        text ->
+            words(text).size() > FEWEST_WORDS
+                || (places.contains(text) && text.chars().anyMatch(Character::isDigit)));
   }
 
-  /** Returns where the sentences are in the stored form of a text, in order. */
+  /** Returns where they are in the stored form of a text, in order. */
   public List<Span> in(ApparentText apparent, WordIndex index) {
-    if (sentences.isEmpty()) {
+    if (isEmpty()) {
       return List.of();
     }
     BitSet found = new BitSet();
@@ -105,9 +167,30 @@ public record RestrictedWords(Set<String> sentences) {
       }
       Collections.reverse(doubtful);
     }
+    addressesIn(apparent.text(), index).forEach(span -> found.set(span.start(), span.end()));
     return runs(found).stream()
         .map(span -> new Span(apparent.origin(span.start()), apparent.origin(span.end())))
         .toList();
+  }
+
+  private Stream<Span> addressesIn(String text, WordIndex index) {
+    List<Span> found =
+        places.stream().flatMap(place -> index.findPhrase(words(place)).stream()).toList();
+    return found.isEmpty()
+        ? Stream.empty()
+        : Stream.concat(
+            found.stream(),
+            localities.stream()
+                .flatMap(line -> index.findPhrase(words(line)).stream())
+                .filter(
+                    line -> found.stream().anyMatch(place -> areInOneSentence(text, place, line))));
+  }
+
+  /** The lines of an address may be on lines of their own. */
+  private static boolean areInOneSentence(String text, Span one, Span other) {
+    int from = Math.min(one.end(), other.end());
+    String between = text.substring(from, Math.max(from, Math.max(one.start(), other.start())));
+    return !SENTENCE_END.matcher(between.strip()).find();
   }
 
   private static boolean isAtEdge(Span span, String text, BitSet found) {
@@ -148,11 +231,13 @@ public record RestrictedWords(Set<String> sentences) {
   }
 
   public String replaceIn(String text, UnaryOperator<String> replacement) {
-    if (sentences.isEmpty()) {
-      return text;
-    }
+    return isEmpty() ? text : replace(text, in(text), replacement);
+  }
+
+  /** Returns where they are in a text, in order. */
+  public List<Span> in(String text) {
     ApparentText apparent = new ApparentText(text);
-    return replace(text, in(apparent, new WordIndex(apparent.text())), replacement);
+    return in(apparent, new WordIndex(apparent.text()));
   }
 
   /** Replaces parts of a text. Consecutive sentences count as one passage. */
@@ -160,7 +245,7 @@ public record RestrictedWords(Set<String> sentences) {
     BitSet covered = new BitSet();
     spans.forEach(span -> covered.set(span.start(), span.end()));
     for (Span span : spans) {
-      int next = skipGap(text, span.end(), 1);
+      int next = skipGap(text, text.startsWith(",", span.end()) ? span.end() + 1 : span.end(), 1);
       if (covered.get(next)) {
         covered.set(span.end(), next);
       }

@@ -15,6 +15,11 @@ public final class PlacePhrases {
   private static final Pattern POSTCODE =
       Pattern.compile("\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b", Pattern.CASE_INSENSITIVE);
 
+  /** A house in running text, such as "3 Quince Lane", or a postcode. */
+  public static final Pattern HOUSE_OR_POSTCODE =
+      Pattern.compile(
+          "\\b\\d{1,4}[a-z]?(?: \\p{Lu}[\\p{L}’'-]{1,30}){2,4}|\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b");
+
   /** The words that end the name of a street or building, each with its abbreviations. */
   private static final List<List<String>> STREET_WORDS =
       Arrays.stream(
@@ -73,6 +78,17 @@ public final class PlacePhrases {
       }
     }
     return phrases;
+  }
+
+  /**
+   * Returns the lines of an address, and any words that share a line with its number or postcode.
+   */
+  public static Set<List<String>> linesOf(String address) {
+    return Stream.of(address, HOUSE_OR_POSTCODE.matcher(address).replaceAll(","))
+        .flatMap(lines -> Stream.of(lines.split("[,\\n]")))
+        .map(PlacePhrases::words)
+        .filter(line -> !line.isEmpty())
+        .collect(Collectors.toSet());
   }
 
   /**

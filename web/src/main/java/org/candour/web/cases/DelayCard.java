@@ -49,7 +49,11 @@ public record DelayCard(
             delay ->
                 new DelayCard(
                     delay.statusText(),
-                    view.delayReason(review).orElse("No reason recorded."),
+                    view.delayReason(review)
+                        .orElse(
+                            view.isDelayReasonErased(review)
+                                ? "The reason was erased."
+                                : "No reason recorded."),
                     LondonTime.format(delay.since()),
                     delay.reviewBy().map(LondonTime::format).orElse("Not set"),
                     delay.reviewBy().filter(LondonTime.dayOf(now)::isAfter).isPresent(),

@@ -31,6 +31,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
 
@@ -82,7 +83,8 @@ record LearningItemReader(RequestContext request) {
     }
     // A reviewer is appointed to one review, and is not part of the partnership.
     if (request.caller().role() != PrimaryRole.REVIEWER) {
-      for (ReviewFinding finding : new LearningJournal(file.journal()).findings()) {
+      for (ReviewFinding finding :
+          new LearningJournal(RestrictedContent.shareable(file.journal())).findings()) {
         if (finding.filed().shared()
             && items.stream().noneMatch(item -> item.id().equals(finding.id()))
             && !new SharedTexts(request, Optional.of(row), file.journal()).withholds(finding)) {
@@ -260,7 +262,14 @@ record LearningItemReader(RequestContext request) {
 
   private Stream<LearningItem.Action> asItIsNow(PastItem.Tracked tracked) {
     return request.open(tracked.in().reference()).stream()
-        .flatMap(opened -> actions(opened.assessment().plan(), List.of(tracked.action())).stream());
+        .flatMap(
+            opened ->
+                actions(
+                    Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
+                        .assessment()
+                        .plan(),
+                    List.of(tracked.action()))
+                    .stream());
   }
 
   private LearningItem.Action asImported(PastItem action) {

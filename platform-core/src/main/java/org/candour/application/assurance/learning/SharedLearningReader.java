@@ -20,6 +20,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.Themes;
 import org.candour.engine.Engine;
 import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.learning.Bulletin;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.LearningMeeting;
@@ -64,11 +65,11 @@ final class SharedLearningReader {
     return row.status().equals(JournalWriter.MISTAKE) ? List.of() : of(row, journal, List.of());
   }
 
-  private List<SharedLearning> of(
-      CaseRow row, List<JournalEntry> journal, List<JournalEntry> seen) {
-    if (RetentionStatus.ended(journal).isPresent()) {
+  private List<SharedLearning> of(CaseRow row, List<JournalEntry> stored, List<JournalEntry> seen) {
+    if (RetentionStatus.ended(stored).isPresent()) {
       return List.of();
     }
+    Journal journal = RestrictedContent.shareable(stored);
     LearningJournal whole = new LearningJournal(journal);
     LearningJournal visible = new LearningJournal(seen);
     List<SharedLearning> items = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.candour.domain.time.PartialDate;
 public record ChronologyDocuments(String reference, CaseChronology chronology) {
   private static final String MARKING = "OFFICIAL-SENSITIVE";
   private static final String PARTIAL =
-      "This leaves out anything that you cannot see, or that an agency has restricted.";
+      "This leaves out anything that you cannot see, or that is restricted.";
 
   public static ChronologyDocuments of(CaseView view) {
     return new ChronologyDocuments(view.reference(), CaseChronology.of(view.withoutRestricted()));

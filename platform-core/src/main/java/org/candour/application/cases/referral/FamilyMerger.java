@@ -21,7 +21,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.access.WarnedAddresses;
+import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
@@ -140,9 +141,8 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<String> requestMessage(ReturnLocator locator) {
-    return opened
-        .journal()
-        .entries()
+    return Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+        .withoutRestricted()
         .asOf(request.now())
         .active(AgenciesAsked.class)
         .filter(

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.DistinctiveSearch;
 import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
 import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.referral.ReferralAccess;
@@ -48,7 +49,8 @@ public final class DisclosureCheck {
    * @param shown the matches that the person is told of, in order
    * @param closed the other matches, by case id or referral's reference, which must not affect what
    *     the person sees
-   * @param restricted whether it quotes a restricted answer of its own case, which no reason allows
+   * @param restricted whether it quotes a restricted answer of its own case, or gives an unsafe
+   *     address that the person can read there. No reason allows either
    */
   public record Matches(List<Hit> shown, Map<String, List<Hit>> closed, boolean restricted) {
     public boolean isEmpty() {
@@ -168,8 +170,19 @@ public final class DisclosureCheck {
     }
     boolean restricted =
         Stream.concat(Stream.of(scope.added()), scope.own().values().stream())
-            .anyMatch(details -> !text.quotationsOf(details.restricted()).isEmpty());
+            .anyMatch(details -> isRefused(text, details.restricted(), shown));
     return new Matches(Hit.withoutOverlaps(shown), closed, restricted);
+  }
+
+  /** An address can be guessed, so refusing it to someone who cannot read it would confirm it. */
+  private static boolean isRefused(IndexedText text, RestrictedWords restricted, List<Hit> shown) {
+    return !text.quotationsOf(restricted.withoutAddresses()).isEmpty()
+        || text.quotationsOf(restricted.onlyAddresses().distinctive()).stream()
+            .anyMatch(
+                address ->
+                    shown.stream()
+                        .anyMatch(
+                            hit -> hit.kind() == IdentifierKind.RESTRICTED && hit.covers(address)));
   }
 
   private Map<CaseRow, CaseIdentifiers> others(SearchScope scope) {

@@ -69,7 +69,9 @@ public record DisclosureGate(CommandContext context) {
                 .search(passage.text(), passage.scope());
         if (!announced && matches.restricted()) {
           throw RollbackException.refused(
-              Reason.input(passage.field(), "This quotes an answer that an agency has restricted.")
+              Reason.input(
+                      passage.field(),
+                      "This quotes an answer that an agency has restricted, or gives an unsafe address.")
                   .withRemedy(RestrictedWords.REMEDY));
         }
         matches.closed().keySet().forEach(caseId -> refer(entry, caseId));

@@ -165,7 +165,7 @@ public record CaseIdentifiers(
     both.addresses.retainAll(other.addresses);
     both.schools.retainAll(other.schools);
     both.references.retainAll(other.references);
-    return both.restricting(restricted.only(other.restricted.sentences()::contains));
+    return both.restricting(restricted.only(other.restricted::contains));
   }
 
   private CaseIdentifiers copy() {

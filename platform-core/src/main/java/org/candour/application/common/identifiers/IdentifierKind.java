@@ -9,7 +9,7 @@ public enum IdentifierKind {
   ADDRESS("Address"),
   SCHOOL("School or local organisation"),
   REFERENCE("NHS number or case reference"),
-  RESTRICTED("Words that an agency has restricted");
+  RESTRICTED("Restricted words or an unsafe address");
 
   private final String label;
 

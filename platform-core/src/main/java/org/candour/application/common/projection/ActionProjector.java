@@ -1,5 +1,6 @@
 package org.candour.application.common.projection;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 
@@ -26,15 +28,19 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
   public void write(Store.Tx tx, PartnershipId partnership, String caseId) {
     // An action that was withdrawn still has a row to remove.
     if (caseFile.journal().stream().anyMatch(entry -> entry.event() instanceof ActionAgreed)) {
+      Set<Long> restricted = RestrictedContent.in(caseFile.journal()).redactedSequences();
       tx.repository(ActionRepository.class)
           .replace(
               partnership,
               caseId,
-              assessment.plan().actions().stream().map(action -> row(caseId, action)).toList());
+              assessment.plan().actions().stream()
+                  .map(action -> row(caseId, action, restricted))
+                  .toList());
     }
   }
 
-  private ActionRow row(String caseId, ActionStatus action) {
+  /** A list reads an action straight from its entries only if no protection covers any of them. */
+  private ActionRow row(String caseId, ActionStatus action, Set<Long> restricted) {
     Optional<ReviewStatus> review = assessment.review(action.review());
     return new ActionRow(
         caseId,
@@ -44,8 +50,9 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
         action.person(),
         action.dates().binding(),
         action.state(),
-        review.map(
-            found -> new ActionRow.Source(found.review(), found.version(), entries(action))));
+        review
+            .map(found -> new ActionRow.Source(found.review(), found.version(), entries(action)))
+            .filter(source -> Collections.disjoint(source.entries(), restricted)));
   }
 
   /**

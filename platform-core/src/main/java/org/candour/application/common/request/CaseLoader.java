@@ -36,6 +36,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -216,6 +217,13 @@ public final class CaseLoader {
       all.put(row, keepIdentifiers(row, loaded.get(i).caseFile()));
     }
     return all;
+  }
+
+  /** Returns the houses and postcodes that any case marks as unsafe, without checking access. */
+  public RestrictedWords unsafeAddresses() {
+    return RestrictedWords.union(
+            allIdentifiers().values().stream().map(found -> found.restricted().onlyAddresses()))
+        .distinctive();
   }
 
   /**

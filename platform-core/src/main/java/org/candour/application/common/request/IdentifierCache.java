@@ -28,6 +28,7 @@ final class IdentifierCache {
               BYTES_PER_NAME
                   * (tagged.identifiers().names().size()
                       + tagged.identifiers().restricted().sentences().size()
+                      + tagged.identifiers().restricted().places().size()
                       + 3L));
 
   Optional<CaseIdentifiers> get(

@@ -21,8 +21,8 @@ import org.candour.domain.journal.ProtectionEvent.Whereabouts;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.time.AtInstant;
-import org.candour.engine.access.WarnedAddresses;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 
 /** Records what a case's restrictions and safety warnings cover, as entries are appended to it. */
@@ -62,11 +62,13 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
     Set<Whereabouts> addresses = new LinkedHashSet<>();
     // The new entries may change the source of a protection that was never recorded.
     for (Journal journal : List.of(before, after)) {
-      RestrictedContent restricted = RestrictedContent.in(journal);
+      List<Whereabouts> unsafe = new WarnedAddresses(journal, data.history().meanings()).all();
+      RestrictedContent restricted = RestrictedContent.in(withRecordOf(unsafe, journal));
       quotations.addAll(restricted.quotations());
       files.addAll(restricted.copiedFiles());
-      addresses.addAll(new WarnedAddresses(journal, data.history().meanings()).all());
+      addresses.addAll(unsafe);
     }
+    quotations.removeIf(quoted -> quoted.source().equals(RestrictedContent.ELSEWHERE));
     for (ProtectionsRecorded recorded : after.active(ProtectionsRecorded.class).toList()) {
       recorded.quotations().forEach(quotations::remove);
       recorded.files().forEach(files::remove);
@@ -77,6 +79,22 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
         : Optional.of(
             new ProtectionsRecorded(
                 List.copyOf(quotations), List.copyOf(files), List.copyOf(addresses)));
+  }
+
+  /** The repeats of an address among the facts are found only once that address is recorded. */
+  private static Journal withRecordOf(List<Whereabouts> addresses, Journal journal) {
+    List<Whereabouts> recorded =
+        journal
+            .active(ProtectionsRecorded.class)
+            .flatMap(event -> event.addresses().stream())
+            .toList();
+    return recorded.containsAll(addresses)
+        ? journal
+        : journal.plus(
+            List.of(
+                entryAfter(
+                    journal.get(journal.size() - 1),
+                    new ProtectionsRecorded(List.of(), List.of(), addresses))));
   }
 
   private static JournalEntry entryAfter(JournalEntry last, JournalEvent event) {

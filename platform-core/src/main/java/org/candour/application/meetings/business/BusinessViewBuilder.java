@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
@@ -15,7 +16,9 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
@@ -127,8 +130,11 @@ public record BusinessViewBuilder(RequestContext request) {
 
   /** The actions are the body's own, so its members read them without access to the matter. */
   private Stream<BusinessView.Action> actions(ItemActionsAgreed agreed) {
-    Assessment matter = request.data().cases().load(agreed.caseId(), request.now()).assessment();
-    return matter.plan().actions().stream()
+    LoadedCase loaded = request.data().cases().load(agreed.caseId(), request.now());
+    Assessment matter = loaded.assessment();
+    return ActionPlan.of(RestrictedContent.shareable(loaded.caseFile().journal()).known())
+        .actions()
+        .stream()
         .filter(action -> agreed.actions().contains(action.action()))
         .map(
             action ->

@@ -1,6 +1,7 @@
 package org.candour.application.meetings.minutes;
 
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.document.write.pdf.Passage;
@@ -32,16 +33,15 @@ enum RestrictedMinutes {
 
   private MinutesPart apply(MinutesPart part, LoadedCase loaded, PersonId reader) {
     RestrictedWords all = RestrictedContent.in(loaded.caseFile().journal()).words();
-    if (all.sentences().isEmpty()) {
+    if (all.isEmpty()) {
       return part;
     }
+    RestrictedWords sentences = all.withoutAddresses();
+    RestrictedWords fromReader =
+        Engine.visibility(loaded.caseFile(), loaded.assessment(), reader).restricted().words();
     RestrictedWords hidden =
-        this == WITHHELD
-            ? all
-            : Engine.visibility(loaded.caseFile(), loaded.assessment(), reader)
-                .restricted()
-                .words();
-    UnaryOperator<String> shown = text -> all.labelIn(hidden.withholdFrom(text));
+        this == WITHHELD ? RestrictedWords.union(Stream.of(sentences, fromReader)) : fromReader;
+    UnaryOperator<String> shown = text -> sentences.labelIn(hidden.withholdFrom(text));
     return new MinutesPart(
         part.id(),
         part.title(),

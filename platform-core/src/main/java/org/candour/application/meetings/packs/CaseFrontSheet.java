@@ -105,6 +105,7 @@ record CaseFrontSheet(
     }
     listed(relatives.unplaced().stream().map(view.family()::nameWithRelationship).toList())
         .ifPresent(others -> lines.add(new Line("Other people", others)));
+    doNotContact().ifPresent(lines::add);
     return new FrontSection(SubjectView.heading(subjects, LondonTime.dayOf(made)), true, lines);
   }
 
@@ -157,11 +158,21 @@ record CaseFrontSheet(
     lines.add(reference());
     lines.add(new Line("Household", relatives(true).orElse(NOT_RECORDED)));
     relatives(false).ifPresent(others -> lines.add(new Line("Other family", others)));
+    doNotContact().ifPresent(lines::add);
     return new FrontSection(person.displayName(), true, lines);
   }
 
   private String age(SubjectView subject) {
     return subject.age(LondonTime.dayOf(made)).map(age -> " (" + age + ")").orElse("");
+  }
+
+  private Optional<Line> doNotContact() {
+    return listed(
+            view.family().members().stream()
+                .filter(FamilyMember::doNotContact)
+                .map(FamilyMember::displayName)
+                .toList())
+        .map(names -> new Line("Do not contact", names));
   }
 
   private Optional<String> relatives(boolean inHousehold) {

@@ -14,10 +14,12 @@ import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.application.records.copies.SentReportProtector;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.RestrictedContent;
 
 /**
  * Records the protections of cases that an earlier release wrote, in batches of one transaction
@@ -59,6 +61,10 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
         JournalSubject subject = JournalSubject.ofCase(row.id());
         entries.append(subject, row.id(), data.journal(subject, row.id()), List.of(missing.get()));
         entries.refresh(List.of(row));
+      }
+      RestrictedContent restricted = RestrictedContent.in(cases.get(i).caseFile().journal());
+      if (!restricted.words().isEmpty()) {
+        new SentReportProtector(partnership, tx, data, now).follow(row.id(), restricted);
       }
     }
     rows.forEach(row -> tx.repository(DisclosureRepository.class).markProtected(partnership, row));

@@ -82,13 +82,16 @@ public final class Copies {
             .collect(Collectors.toSet());
     words = new ErasedWords(request.data(), row, journal, chosen);
     JournalCopies own = new JournalCopies(journal, row.reference(), chosen, this::inOwnRecord);
+    if (words.hasDetails()) {
+      own.listDoubts(words::leavesDoubt);
+    }
     List<JournalEvent> originals = originalsOf(chosen, journal);
     // A file without searchable text, such as a scan, may hold anything.
     own.listFiles(
         file ->
             originals.contains(file)
                 || (words.hasDetails()
-                    && (contentOf(file).isBlank()
+                    && (fileTexts.mayHoldAnything(request, file.attachedFile().orElseThrow().id())
                         || words.isInOwnText(file, nameAndContent(file)))));
     add(row.id(), own);
     lostTexts = own.lostTexts();

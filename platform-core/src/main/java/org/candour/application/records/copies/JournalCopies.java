@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -26,7 +26,6 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
-import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -166,20 +165,17 @@ final class JournalCopies {
     Map<String, Long> sections = new HashMap<>();
     boolean audit = journal.stream().anyMatch(entry -> entry.event() instanceof AuditEvent);
     boolean listedChanged = false;
-    Optional<JournalEntry> document = Optional.empty();
+
     for (JournalEntry entry : journal) {
       listedChanged |=
           audit && changed.contains(entry.sequence()) && isListedInAuditReport(entry.event());
       if (entry.event() instanceof ReportEvent.ReportSectionSaved saved) {
         sections.put(saved.section(), entry.sequence());
-      } else if (entry.event() instanceof FileEvent.FileAttached file
-          && file.document().isPresent()) {
-        document = Optional.of(entry);
       } else if (entry.event() instanceof ReportEvent.ReportFiguresFrozen
           && (changed.contains(entry.sequence())
               || listedChanged
               || !Collections.disjoint(changed, sections.values()))) {
-        document
+        ReportQuotations.printedAs(entry, journal)
             .filter(
                 file ->
                     !changed.contains(file.sequence()) && !RetentionStatus.personal(file).isEmpty())
@@ -197,6 +193,25 @@ final class JournalCopies {
 
   void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {
     files(isCopy).forEach(file -> addFile(file, title.apply(file) + ", wherever it is shown"));
+  }
+
+  /** Lists the entries that keep a word which only a person can tell from the erased name. */
+  void listDoubts(BiPredicate<JournalEvent, String> inDoubt) {
+    for (JournalEntry entry : journal) {
+      JournalEvent event = original(entry).event();
+      if (entry.event().attachedFile().isEmpty()
+          && RetentionStatus.personal(entry).stream()
+              .filter(answer -> !chosen.contains(answer))
+              .map(this::valueOf)
+              .flatMap(ReportQuotations::texts)
+              .anyMatch(text -> inDoubt.test(event, text))) {
+        list(
+            entry,
+            label(event)
+                + ". It has a word that may be the name or an ordinary word. If it is the name, erase that answer too",
+            Copy.Fate.KEPT);
+      }
+    }
   }
 
   void listFiles(Predicate<JournalEvent> mayBeCopy) {

@@ -14,6 +14,7 @@ import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
@@ -72,6 +73,25 @@ public final class ReportQuotations {
         .map(textsBySource::get)
         .flatMap(texts -> text(answer).filter(texts::contains))
         .isPresent();
+  }
+
+  /** Whether an answer of a frozen report is a quotation from this source. */
+  static boolean isFrom(String source, JournalEntry frozen, String field) {
+    return field.startsWith(ReportFiguresFrozen.QUOTATION)
+        && Optional.ofNullable(frozen.event().answers().get(field))
+            .flatMap(answer -> part(answer, SOURCE))
+            .filter(source::equals)
+            .isPresent();
+  }
+
+  /** Returns the document that was sent for approval with these frozen figures. */
+  static Optional<JournalEntry> printedAs(JournalEntry frozen, List<JournalEntry> report) {
+    return report.stream()
+        .takeWhile(entry -> entry.sequence() < frozen.sequence())
+        .filter(
+            entry ->
+                entry.event() instanceof FileEvent.FileAttached file && file.document().isPresent())
+        .reduce((earlier, later) -> later);
   }
 
   private static Optional<String> part(Value answer, String name) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectAnswers;
@@ -15,6 +16,7 @@ import org.candour.application.cases.family.SubjectStorage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
@@ -24,11 +26,15 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProtectionEvent;
+import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
-import org.candour.engine.access.WarnedAddresses;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.ContactFields;
@@ -47,13 +53,26 @@ final class CaseTopics {
   private final Set<String> policyQuestions = new HashSet<>();
   private final Set<EntryMetadata> referralNotes = new HashSet<>();
   private final boolean hasWarnings;
+  private final Set<AnswerKey> warned;
+  private final RestrictedWords unsafeElsewhere;
 
-  CaseTopics(CaseView view) {
+  /**
+   * Reads a case.
+   *
+   * @param unsafeElsewhere the addresses that any case of the partnership marks as unsafe
+   */
+  CaseTopics(CaseView view, RestrictedWords unsafeElsewhere) {
     this.view = view;
-    this.hasWarnings =
-        new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings()).hasWarnings();
+    this.unsafeElsewhere = unsafeElsewhere;
+    WarnedAddresses addresses =
+        new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    this.hasWarnings = addresses.hasWarnings();
+    this.warned =
+        addresses.all().stream()
+            .map(ProtectionEvent.Whereabouts::answer)
+            .collect(Collectors.toSet());
     view.history().forEach(entry -> entries.put(entry.sequence(), entry));
-    view.withoutRestricted()
+    view.without(RestrictedContent.in(view.history()).exceptAddresses())
         .history()
         .forEach(entry -> unrestricted.put(entry.sequence(), entry.event()));
     for (Framework version : view.frameworks().versions()) {
@@ -198,15 +217,15 @@ final class CaseTopics {
     }
     if (event instanceof FamilyEvent.SubjectRecorded
         || event instanceof FurtherReferralEvent.FactsReferred) {
-      return ofQuestion(field, personId(entry).map(people::get), true, where);
+      return ofQuestion(entry, field, personId(entry).map(people::get), true);
     }
     if (personId(entry).isPresent()) {
       return QuestionTopics.isWarning(field)
           ? Optional.of(Topic.warning(entry.sequence() + "-" + field.id(), field.label(), where))
           : personId(entry)
-              .filter(id -> hasWarnings && QuestionTopics.locates(field))
+              .filter(id -> QuestionTopics.locates(field))
               .map(people::get)
-              .map(Topic::whereabouts);
+              .flatMap(person -> whereabouts(entry, field, person));
     }
     if (Referrer.field(field.id()).isPresent()) {
       return Optional.of(
@@ -218,6 +237,10 @@ final class CaseTopics {
       return ReportEvent.ReportSectionSaved.questionOf(field.id())
           .flatMap(view.framework()::field)
           .flatMap(question -> QuestionTopics.of(question, Optional.empty(), false, where));
+    }
+    if (isPrivateReason(event)) {
+      return Optional.of(
+          Topic.unattributed("access-reasons", "Reasons about conflicts of interest and access"));
     }
     if (event.attachedFile().isPresent() || !policyQuestions.contains(field.id())) {
       return Optional.empty();
@@ -236,15 +259,30 @@ final class CaseTopics {
         event instanceof ReviewEvent.ReviewOpened
             || event instanceof ReviewEvent.FactsRecorded
             || event instanceof FurtherReferralEvent;
-    return ofQuestion(field, subject, atReferral, where);
+    return ofQuestion(entry, field, subject, atReferral);
+  }
+
+  /** They are about a professional, and even the case's readers do not see them. */
+  private static boolean isPrivateReason(JournalEvent event) {
+    return event instanceof AccessEvent;
   }
 
   private Optional<Topic> ofQuestion(
-      Field field, Optional<RecordedPerson> subject, boolean atReferral, String where) {
+      JournalEntry entry, Field field, Optional<RecordedPerson> subject, boolean atReferral) {
     return subject
-        .filter(person -> hasWarnings && field.meaning().locatesSubject())
-        .map(Topic::whereabouts)
-        .or(() -> QuestionTopics.of(field, subject, atReferral, where));
+        .filter(person -> field.meaning().locatesSubject())
+        .flatMap(person -> whereabouts(entry, field, person))
+        .or(() -> QuestionTopics.of(field, subject, atReferral, "entry " + entry.sequence()));
+  }
+
+  private Optional<Topic> whereabouts(JournalEntry entry, Field field, RecordedPerson person) {
+    boolean unsafe =
+        warned.contains(new AnswerKey(entry.sequence(), field.id()))
+            || view.history().stream()
+                .filter(version -> original(version).equals(entry))
+                .flatMap(version -> Stream.ofNullable(version.event().answers().get(field.id())))
+                .anyMatch(address -> !unsafeElsewhere.in(address.displayText()).isEmpty());
+    return Optional.of(Topic.whereabouts(person, unsafe)).filter(topic -> unsafe || hasWarnings);
   }
 
   /** Returns what is left of an answer without restricted material. */

@@ -18,6 +18,7 @@ import org.candour.application.common.identifiers.IndexedText;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.matching.WordIndex;
 
 /** Finds where free text repeats recorded details. It does not find a paraphrase. */
@@ -26,9 +27,6 @@ final class DetailSearch {
   private static final int FEWEST_WORDS = 3;
 
   static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+|\\R");
-  private static final Pattern ADDRESS =
-      Pattern.compile(
-          "\\b\\d{1,4}[a-z]?(?: \\p{Lu}[\\p{L}’'-]{1,30}){2,4}|\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b");
 
   private final Map<String, List<String>> phrases = new HashMap<>();
   private final Set<List<String>> addressLines = new HashSet<>();
@@ -86,15 +84,14 @@ final class DetailSearch {
     ContactPatterns.emailsIn(text).forEach(email -> addPhrase(words(email)));
     ContactPatterns.numbersIn(text)
         .forEach(digits -> Stream.of("0", "44").forEach(code -> addPhrase(List.of(code, digits))));
-    ADDRESS.matcher(text).results().forEach(address -> found.addresses().add(address.group()));
+    PlacePhrases.HOUSE_OR_POSTCODE
+        .matcher(text)
+        .results()
+        .forEach(address -> found.addresses().add(address.group()));
     if (meaning.locatesSubject() || meaning == Meaning.ADDRESS) {
       found.addresses().add(text);
       addPhrase(words(text));
-      Stream.of(text, ADDRESS.matcher(text).replaceAll(","))
-          .flatMap(lines -> Stream.of(lines.split("[,\\n]")))
-          .map(DetailSearch::words)
-          .filter(line -> !line.isEmpty())
-          .forEach(addressLines::add);
+      addressLines.addAll(PlacePhrases.linesOf(text));
     } else if (meaning == Meaning.SUBJECT_NHS_NUMBER || meaning == Meaning.REFERENCE) {
       found.references().add(text);
     } else if (meaning == Meaning.SCHOOL) {

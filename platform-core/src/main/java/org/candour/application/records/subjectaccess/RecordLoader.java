@@ -17,6 +17,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.identifiers.PersonName;
 import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseMeetingRow;
@@ -28,6 +29,8 @@ import org.candour.application.work.search.MeetingContent;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
@@ -37,12 +40,14 @@ import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.learning.SurveyAudience;
-import org.candour.domain.pathway.Referrer;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.matching.WordIndex;
 import org.candour.engine.text.CaseEntryFormatter;
 
 /** Builds the {@link HeldRecord} of a case or an unaccepted referral from the user's own views. */
@@ -60,7 +65,8 @@ record RecordLoader(RequestContext request) {
                     new AnswerMeanings(view.frameworks().versions()))
                 .names());
     CaseEntryFormatter formatter = view.formatter();
-    CaseTopics topics = new CaseTopics(view);
+    RestrictedWords unsafe = request.data().cases().unsafeAddresses();
+    CaseTopics topics = new CaseTopics(view, unsafe);
     List<RecordedDetail> details = new ArrayList<>();
     Map<JournalEntry, String> titles = new LinkedHashMap<>();
     for (JournalEntry entry : view.history()) {
@@ -70,7 +76,7 @@ record RecordLoader(RequestContext request) {
       if (entry.event() instanceof ProtectionEvent) {
         continue; // it holds nothing personal, and would reveal that there is a warning
       }
-      Referrer.detail(entry.event().answers(), Referrer.NAME).ifPresent(names::add);
+
       List<RecordLine> answers = new ArrayList<>();
       List<Field> fields = formatter.fields(entry);
       List<Topic> ofEntry = topics.ofEntry(entry, fields);
@@ -118,6 +124,7 @@ record RecordLoader(RequestContext request) {
       sections.add(section);
       titles.put(entry, section.title());
     }
+    names.removeIf(name -> PersonName.partsOf(name).isEmpty());
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
         MeetingContent.allVersions(AttachmentService.files(request, view.id(), view.history()))) {
@@ -145,6 +152,7 @@ record RecordLoader(RequestContext request) {
     }
     sections.addAll(surveyComments(view, omissions));
     sections.addAll(ownNotes(view.id()));
+    details.addAll(onlyInFreeText(unsafe, sections, details));
     return new HeldRecord(
         new RecordId(RecordId.Kind.CASE, view.reference()),
         view.assessment().matter().map(matter -> matter.type().name()).orElse("Case")
@@ -158,6 +166,41 @@ record RecordLoader(RequestContext request) {
         subjects(view, titles),
         topics.people(),
         details);
+  }
+
+  /**
+   * Returns the unsafe addresses that a record mentions without holding them as anyone's address.
+   */
+  private static List<RecordedDetail> onlyInFreeText(
+      RestrictedWords unsafe, List<RecordSection> sections, List<RecordedDetail> details) {
+    List<String> held =
+        details.stream()
+            .filter(detail -> detail.topics().stream().anyMatch(Topic::isUnsafeAddress))
+            .map(detail -> detail.value().displayText())
+            .toList();
+    return unsafe.isEmpty()
+        ? List.of()
+        : sections.stream()
+            .flatMap(section -> section.passages().stream())
+            .flatMap(RecordSection::texts)
+            .flatMap(
+                text ->
+                    unsafe.in(text).stream().map(span -> text.substring(span.start(), span.end())))
+            .distinct()
+            .filter(
+                address ->
+                    held.stream()
+                        .noneMatch(
+                            own ->
+                                PlacePhrases.mayBeSame(own, address)
+                                    || !new WordIndex(own)
+                                        .findPhrase(SearchNormaliser.terms(address))
+                                        .isEmpty()))
+            .map(
+                address ->
+                    new RecordedDetail(
+                        List.of(Topic.UNSAFE_ELSEWHERE), Meaning.ADDRESS, new Value.Text(address)))
+            .toList();
   }
 
   /** Empty unless it is waiting or was declined, and the user may read it. */

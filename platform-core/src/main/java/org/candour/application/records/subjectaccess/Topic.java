@@ -15,6 +15,8 @@ record Topic(Kind kind, String key, String logged, String description) {
     WARNING,
     /** Where a person can be found, in a case with a safety warning. */
     WHEREABOUTS,
+    /** An unsafe address. It is left out even for a requester who lives there. */
+    UNSAFE_ADDRESS,
     RESTRICTED
   }
 
@@ -26,14 +28,24 @@ record Topic(Kind kind, String key, String logged, String description) {
         "Safety information in " + where + ": " + label);
   }
 
-  static Topic whereabouts(RecordedPerson person) {
+  /**
+   * An address that this record does not hold as anyone's, and that another case marks as unsafe.
+   */
+  static final Topic UNSAFE_ELSEWHERE =
+      new Topic(
+          Kind.UNSAFE_ADDRESS,
+          "unsafe-address",
+          "an unsafe address",
+          "An address that has a safety warning in another case, so it could put someone in danger");
+
+  static Topic whereabouts(RecordedPerson person, boolean unsafe) {
     return new Topic(
-        Kind.WHEREABOUTS,
+        unsafe ? Kind.UNSAFE_ADDRESS : Kind.WHEREABOUTS,
         whereaboutsKey(person.id()),
         "the address and contact details of the " + person.role(),
         "Address and contact details of "
             + person.description()
-            + ". This case has a safety warning, so these could put someone in danger");
+            + ". There is a safety warning, so these could put someone in danger");
   }
 
   private static String whereaboutsKey(String person) {
@@ -60,6 +72,10 @@ record Topic(Kind kind, String key, String logged, String description) {
         "question-" + key,
         "answers to “" + label + "”",
         "Answers that may be about someone else: " + label);
+  }
+
+  boolean isUnsafeAddress() {
+    return kind == Kind.UNSAFE_ADDRESS;
   }
 
   String idIn(RecordId record) {

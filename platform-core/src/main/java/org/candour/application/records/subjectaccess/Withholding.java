@@ -48,9 +48,13 @@ final class Withholding {
   }
 
   private Stream<Topic> topics() {
-    return Stream.concat(
-        held.sections().stream().flatMap(RecordSection::allTopics),
-        held.files().stream().flatMap(file -> file.topics().stream()));
+    return Stream.of(
+            held.sections().stream().flatMap(RecordSection::allTopics),
+            held.files().stream().flatMap(file -> file.topics().stream()),
+            held.details().stream()
+                .flatMap(detail -> detail.topics().stream())
+                .filter(Topic.UNSAFE_ELSEWHERE::equals))
+        .flatMap(topics -> topics);
   }
 
   /** Returns who the requester could be, if that makes a difference. */

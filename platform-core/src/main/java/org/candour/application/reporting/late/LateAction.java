@@ -91,7 +91,7 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
                 live.movedBecause().filter(why -> live.dates().isPostponed()),
                 live.progress().flatMap(ActionStatus.Update::text))
             .flatMap(Optional::stream)
-            .flatMap(value -> sources.quote(review, value).stream())
+            .flatMap(value -> sources.reason(review, value).stream())
             .findFirst();
     return new Wording(
         sources.quote(review, live.description()).orElse(Quote.fixed("Action")),

@@ -242,7 +242,7 @@ record LateReview(
                   ? agencyReason(journal).or(() -> extensionReason(journal))
                   : delay;
             })
-        .flatMap(value -> sources.quote(review, value));
+        .flatMap(value -> sources.reason(review, value));
   }
 
   /** Returns why the agency that owes the step was given its own date. */

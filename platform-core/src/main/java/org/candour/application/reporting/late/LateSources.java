@@ -139,6 +139,13 @@ final class LateSources {
             .orElse(review.reference()));
   }
 
+  /** A reason that was erased is not one that nobody gave. */
+  Optional<Quote> reason(ReviewSummary review, Value value) {
+    return value.open() instanceof Value.Erased
+        ? Optional.of(Quote.fixed("The reason was erased"))
+        : quote(review, value);
+  }
+
   /** Empty if the value is blank, withheld or erased. */
   Optional<Quote> quote(ReviewSummary review, Value value) {
     return value.open() instanceof Value.Text text ? quote(review, text.text()) : Optional.empty();

@@ -19,7 +19,9 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.validation.Journal;
 
 /** Builds the caller's view of a report on a period. */
 final class PeriodReportViewBuilder {
@@ -49,14 +51,23 @@ final class PeriodReportViewBuilder {
     if (frozen.isEmpty()) {
       return live(draft(purpose));
     }
-    List<ReportTable> tables = FrozenTables.read(frozen.get());
+    Journal journal = report.matter().orElseThrow().loaded().caseFile().journal();
+    JournalEntry shareable =
+        RestrictedContent.shareable(journal).find(frozen.get().sequence()).orElseThrow().entry();
+    List<ReportTable> tables = FrozenTables.read(shareable);
+    List<String> differences = new ArrayList<>();
+    if (RestrictedContent.in(journal).redactedSequences().contains(shareable.sequence())) {
+      differences.add(
+          "Text that it quotes has since been restricted. That text is withheld here, and only the business unit and the scrutineer can open the PDF that was sent.");
+    }
+    if (!isBoardPaper(tables) && !new ReviewSummaryQuery(request).isAuditingBlind()) {
+      differences.addAll(FrozenTables.differences(tables, comparable()));
+    }
     return view(
         tables,
         List.of(),
         Optional.of(LondonTime.dayOf(frozen.get().metadata().recorded())),
-        isBoardPaper(tables) || new ReviewSummaryQuery(request).isAuditingBlind()
-            ? List.of()
-            : FrozenTables.differences(tables, comparable()));
+        differences);
   }
 
   /** A board's lists depend on what their sender could open, so only its figures are compared. */

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
@@ -39,7 +38,8 @@ public record ActionAccessPolicy(RequestContext request) {
   /**
    * The actions of a case that are visible to the user.
    *
-   * @param journal the case's entries, or at least those about these actions
+   * @param journal the case's entries, or at least those about these actions, without what is
+   *     restricted from the user
    * @param whole whether the user can also access the case
    * @param actions the visible part of the plan; it has no recommendations without case access
    */
@@ -55,20 +55,7 @@ public record ActionAccessPolicy(RequestContext request) {
     return visibleIn(row, loaded.caseFile(), loaded.assessment());
   }
 
-  /** The business unit sees the whole plan, whatever state the case's steps are in. */
-  Optional<VisibleActions> visibleIn(CaseRow row, StoredCase listed) {
-    CaseFile caseFile = listed.caseFile();
-    if (request.caller().inBusinessUnit()
-        && !Engine.access(caseFile).excluded().containsKey(request.person())) {
-      return Optional.of(
-          new VisibleActions(
-              row, caseFile.journal(), true, CaseActions.in(caseFile, request.now())));
-    }
-    return visibleIn(row, caseFile, listed.assessment(request.now()));
-  }
-
-  private Optional<VisibleActions> visibleIn(
-      CaseRow row, CaseFile caseFile, Assessment assessment) {
+  Optional<VisibleActions> visibleIn(CaseRow row, CaseFile caseFile, Assessment assessment) {
     CaseVisibilityFilter visibility =
         Engine.visibility(caseFile, assessment, request.accessProfile());
     boolean whole =
@@ -78,20 +65,28 @@ public record ActionAccessPolicy(RequestContext request) {
         whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();
     return whole || !plan.isEmpty()
         ? Optional.of(
-            new VisibleActions(row, caseFile.journal(), whole, CaseActions.of(assessment, plan)))
+            new VisibleActions(
+                row, visibility.withoutRestricted(), whole, CaseActions.of(assessment, plan)))
         : Optional.empty();
   }
 
-  /** Returns the visible actions of a case, without assessing it if its listing shows them all. */
+  /**
+   * Returns the visible actions of a case, without assessing it if its listing shows them all. They
+   * are for a paper, so nothing restricted is in them.
+   */
   public List<ActionStatus> actionsIn(CaseListings.Listed listed) {
     CaseFile caseFile = request.data().cases().file(listed.row());
-    List<ActionStatus> all = CaseActions.in(caseFile, request.now()).plan().actions();
+    List<ActionStatus> all =
+        CaseActions.in(
+                caseFile.withJournal(RestrictedContent.shareable(caseFile.journal())),
+                request.now())
+            .plan()
+            .actions();
     Set<String> agencies = representedAgencies(authority());
     boolean seesAll =
         request.listings().opens(listed)
             && !request.listings().awaitsDeclaration(listed)
             && !listed.access().blind()
-            && RestrictedContent.in(caseFile.journal()).quotations().isEmpty()
             && all.stream()
                 .allMatch(
                     action ->

@@ -28,7 +28,8 @@ import org.candour.engine.validation.Journal;
 /**
  * Applies the rules of {@link ActionAccessPolicy} to the actions in a list without assessing their
  * cases. The cases' listings say who sees an action, and its text comes from the few entries that
- * describe it. Where a listing cannot be sure, the policy is asked.
+ * describe it. Where a listing cannot be sure, or a protection covers one of those entries, the
+ * policy is asked.
  */
 final class ListedActions {
   /** How many of a user's own actions are tried, in case a conflict or a blind step hides some. */
@@ -121,9 +122,11 @@ final class ListedActions {
             .toList();
     List<StoredCase> cases = request.data().cases().inBatches(unsure);
     for (int i = 0; i < unsure.size(); i++) {
+      StoredCase stored = cases.get(i);
       assessed.put(
           unsure.get(i).id(),
-          new ActionAccessPolicy(request).visibleIn(unsure.get(i), cases.get(i)));
+          new ActionAccessPolicy(request)
+              .visibleIn(unsure.get(i), stored.caseFile(), stored.assessment(request.now())));
     }
   }
 

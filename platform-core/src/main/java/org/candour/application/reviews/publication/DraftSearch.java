@@ -71,7 +71,9 @@ record DraftSearch(
         throw RollbackException.refused(
             Reason.integrity(
                     "draft",
-                    "“" + source.name() + "” quotes an answer that an agency has restricted.")
+                    "“"
+                        + source.name()
+                        + "” quotes an answer that an agency has restricted, or gives an unsafe address.")
                 .withRemedy(RestrictedWords.REMEDY));
       }
     }

@@ -30,6 +30,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.SignificantDate;
@@ -122,7 +123,7 @@ final class PublicationViewBuilder {
                         .find(request.partnership(), id)
                         .or(
                             () ->
-                                new LearningJournal(journal)
+                                new LearningJournal(RestrictedContent.shareable(journal))
                                     .bulletin(id)
                                     .map(
                                         bulletin ->

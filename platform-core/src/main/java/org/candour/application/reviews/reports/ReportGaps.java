@@ -38,7 +38,7 @@ record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedT
         || recommendations.stream().anyMatch(item -> item.contains(RestrictedWords.MARKER))
         || questions.stream()
             .anyMatch(question -> question.answer().contains(RestrictedWords.MARKER))) {
-      gaps.add(SectionGap.advice("Restricted words are withheld"));
+      gaps.add(SectionGap.advice("Restricted words or an unsafe address are withheld"));
     }
     if (content.actions().isEmpty()
         && recommendations.stream().anyMatch(SuggestedRecommendations::isSomething)) {

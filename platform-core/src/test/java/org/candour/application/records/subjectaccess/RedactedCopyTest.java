@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
@@ -21,11 +22,13 @@ import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.RestrictedContent;
@@ -179,8 +182,8 @@ class RedactedCopyTest {
     at.note("manager", at.reference(), "Remember: she has fled to her aunt's in Whitby");
 
     assertThat(dean.copy(dean.selection(Optional.of(FATHER), Map.of())))
-        .contains("8 Medlar Street", "Large print", "about the funeral", "Remember")
-        .doesNotContain("Whitby", "warning", "14 May 2023");
+        .contains("Large print", "about the funeral", "Remember")
+        .doesNotContain("Medlar", "Whitby", "warning", "14 May 2023");
 
     String warning =
         dean.leftOut().stream()
@@ -220,6 +223,89 @@ class RedactedCopyTest {
                 dean.selection(
                     Optional.of(FATHER), Map.of(choices.get(0), known, choices.get(1), known))))
         .contains("Quince", "7700");
+  }
+
+  @Test
+  void leaves_out_an_unsafe_address_whoever_lives_there_and_whichever_case_warns(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = family(at);
+    family.execute(
+        new ContactCommand.ChangeContactDetails(
+            Siblings.OSCAR, Map.of("postal-address", text("3 Quince Lane"))));
+    Request oscar = request(family, "Oscar Hartwell", "2018-09-03");
+    String cousin = at.refer("Kit Hawthorn", "He stays at 3 Quince Lane on Sundays.");
+    Request kit =
+        new Request(
+            at.casework(),
+            at.manager(),
+            cousin,
+            new PersonQuery(List.of("Kit Hawthorn"), Optional.empty()));
+
+    for (Request request : List.of(oscar, kit)) {
+      Map<String, InclusionReason> everything =
+          request.leftOut().stream()
+              .filter(item -> item.description().contains("danger"))
+              .collect(
+                  Collectors.toMap(
+                      BundlePreview.LeftOut::id, item -> InclusionReason.ALREADY_KNOWN));
+      assertThat(request.copy()).doesNotContain("Quince");
+      assertThat(request.copy(request.selection(Optional.empty(), everything))).contains("Quince");
+    }
+  }
+
+  @Test
+  void and_an_erasure_keep_ordinary_words(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
+    family.execute(
+        new FamilyCommand.AddRelative(
+            Map.of("name", text("May Young"), "relationship", new Value.Choice("sister"))));
+    family.execute(
+        new FamilyCommand.AddRelative(
+            Map.of("name", text("Not known"), "relationship", new Value.Choice("father"))));
+    String ordinary = "The young baby was not seen in May 2026, and may be unwell.";
+    var note =
+        new NoteCommand.AddCaseNote(
+            ordinary + " We saw May Young, then May. Then came Young Carers.");
+    PanelFixture.done(
+        at.casework().sharedNotes().add(at.manager(), at.reference(), note, CommandOptions.now()));
+    at.conflictedColleague(at.reference());
+    Request evie = request(family, "Evie Hartwell", "2023-05-14");
+    List<String> suggested =
+        at.casework().subjectAccess().preview(at.manager(), evie.selection()).orElseThrow().names();
+
+    assertThat(
+            at.casework()
+                .subjectAccess()
+                .redactedCopy(at.manager(), evie.selection(), suggested)
+                .orElseThrow()
+                .documents()
+                .toString())
+        .contains(ordinary + " We saw [redacted], then [redacted].")
+        .doesNotContain("A relative.");
+
+    var erase =
+        new ErasureCommand.Erase(
+            family.view().history().stream()
+                .filter(
+                    entry ->
+                        entry.event() instanceof FamilyEvent.RelativeAdded added
+                            && !added.member().equals(Siblings.OSCAR))
+                .map(entry -> new ErasureCommand.Erase.Answer(entry.sequence(), "name"))
+                .toList(),
+            "They asked.");
+    assertThat(
+            at.casework()
+                .erasure()
+                .preview(at.manager(), new ErasureScope.Case(at.reference()), erase))
+        .asString()
+        .contains("may be the name or an ordinary word");
+    family.execute(erase);
+    assertThat(evie.full(at))
+        .contains(
+            ordinary
+                + " We saw %1$s, then %1$s. Then came Young Carers."
+                    .formatted(Value.Erased.MARKER));
   }
 
   @Test

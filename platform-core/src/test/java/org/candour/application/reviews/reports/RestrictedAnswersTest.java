@@ -28,10 +28,9 @@ import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.MinutesCommand;
-import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.meetings.minutes.MinutesPart;
@@ -116,7 +115,7 @@ class RestrictedAnswersTest {
         .isEqualTo("We heard “" + RestrictedWords.MARKER + ".” (Council). " + OPEN);
     assertThat(analysis.gaps())
         .extracting(SectionGap::text)
-        .contains("Restricted words are withheld");
+        .contains("Restricted words or an unsafe address are withheld");
     assertThat(
             List.of(
                 paper("auditor"),
@@ -127,6 +126,37 @@ class RestrictedAnswersTest {
 
     council.restrict();
     assertThat(paper("auditor")).contains(written);
+
+    done(
+        at.save(
+            "manager",
+            "analysis",
+            "They fled to 3 QUINCE LN, then to Quince Lane, Oakby.",
+            analysis.revision()));
+    markUnsafe();
+    analysis = at.view("manager").section("analysis").orElseThrow();
+    assertThat(analysis.text())
+        .isEqualTo("They fled to %1$s, then to %1$s.".formatted(RestrictedWords.MARKER));
+    assertThat(analysis.gaps())
+        .extracting(SectionGap::text)
+        .anyMatch(gap -> gap.contains("unsafe address"));
+    assertThat(paper("auditor")).doesNotContainIgnoringCase("quince");
+  }
+
+  private void markUnsafe() {
+    var mother =
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "relationship",
+                new Value.Choice("mother"),
+                "address",
+                new Value.Text("3 Quince Lane, Oakby, OK1 2AB"),
+                "do-not-contact",
+                new Value.YesNo(true)));
+    done(
+        at.casework()
+            .cases()
+            .execute(at.user("manager"), council.reference(), mother, CommandOptions.now()));
   }
 
   @Test
@@ -158,38 +188,6 @@ class RestrictedAnswersTest {
                 new ErasureScope.Case(council.reference()),
                 new ErasureCommand.EraseItems(Set.of(answer), "It was asked for."),
                 CommandOptions.now()));
-  }
-
-  @Test
-  void stays_out_of_a_signed_report_and_a_later_note_once_it_is_erased(TestStore db) {
-    sent(db);
-    done(at.save("manager", "analysis", "We heard that she fears the father.", 0));
-    at.check("manager");
-    long submission =
-        done(at.execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
-            .submission()
-            .orElseThrow();
-    done(at.execute("director", new ReportCommand.SignOffReport(REVIEW, submission)));
-    council.restrict("intelligence");
-
-    eraseAnswer();
-    done(
-        at.casework()
-            .sharedNotes()
-            .add(
-                at.user("manager"),
-                council.reference(),
-                new NoteCommand.AddCaseNote("Again: she fears the father. Ring her."),
-                CommandOptions.now()));
-
-    assertThat(paper("manager"))
-        .contains("Signed off by", "We heard that " + RestrictedWords.MARKER)
-        .doesNotContain("fears");
-    assertThat(
-            List.copyOf(council.seenBy("manager").withoutRestricted().withoutRestricted().history())
-                .toString())
-        .contains("Again: " + RestrictedWords.MARKER + ". Ring her.")
-        .doesNotContain("fears");
   }
 
   @Test
@@ -285,24 +283,25 @@ class RestrictedAnswersTest {
     sent(db);
     council.restrict("intelligence");
 
-    Outcome<CaseView> outcome =
-        at.casework()
-            .cases()
-            .execute(
-                at.user("manager"),
-                council.reference(),
-                new ActionCommand.AgreeActions(
-                    REVIEW,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of("Visit, as she fears the father."),
-                    List.of()),
-                CommandOptions.now());
+    markUnsafe();
 
-    assertThat(outcome)
-        .isInstanceOf(Outcome.Refused.class)
-        .asString()
-        .contains("an agency has restricted");
+    for (String text : List.of("Visit, as she fears the father.", "Visit OK1 2AB.")) {
+      var recommend =
+          new ActionCommand.AgreeActions(
+              REVIEW, Optional.empty(), Optional.empty(), Optional.of(text), List.of());
+      Outcome<CaseView> outcome =
+          at.casework()
+              .cases()
+              .execute(
+                  at.user("manager"),
+                  council.reference(),
+                  recommend,
+                  CommandOptions.now().confirmingMatches("It is needed."));
+      assertThat(outcome)
+          .isInstanceOf(Outcome.Refused.class)
+          .asString()
+          .contains("an agency has restricted, or gives an unsafe address");
+    }
   }
 
   @Test

@@ -11,8 +11,8 @@ import org.candour.engine.assessment.ActionStatus.State;
  *
  * @param type the type of review that it came from
  * @param by the date after which it is overdue, which a late postponement does not move
- * @param source empty if it was not read, an earlier release wrote the row, or it has too many
- *     entries
+ * @param source empty if it was not read, an earlier release wrote the row, it has too many
+ *     entries, or a protection covers one of them
  */
 public record ActionRow(
     String caseId,

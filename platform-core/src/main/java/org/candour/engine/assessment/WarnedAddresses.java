@@ -1,4 +1,4 @@
-package org.candour.engine.access;
+package org.candour.engine.assessment;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
@@ -50,6 +52,29 @@ public final class WarnedAddresses {
   private final Set<Whereabouts> covered = new LinkedHashSet<>();
 
   public WarnedAddresses(Journal journal, Meanings meanings) {
+    this(journal, (Predicate<String>) fact -> meanings.of(fact).locatesSubject());
+  }
+
+  /**
+   * Returns the protected answers without consulting the policy. An address among the case's facts
+   * is then known by its record, which is written with the entry that makes it unsafe.
+   */
+  static Set<AnswerKey> in(Journal journal) {
+    boolean mayWarn =
+        journal.stream()
+            .flatMap(entry -> WARNINGS.stream().map(entry.event().answers()::get))
+            .anyMatch(value -> value != null && warns(value.open()));
+    return mayWarn
+        ? journal
+            .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
+            .covered
+            .stream()
+            .map(Whereabouts::answer)
+            .collect(Collectors.toSet())
+        : Set.of();
+  }
+
+  private WarnedAddresses(Journal journal, Predicate<String> isAddressFact) {
     List<Detail> warnings = new ArrayList<>();
     for (Detail detail : journal.active().flatMap(WarnedAddresses::details).toList()) {
       String field = detail.answer().field();
@@ -58,7 +83,7 @@ public final class WarnedAddresses {
           event instanceof ReviewEvent.FactsRecorded
               || event instanceof FurtherReferralEvent.FactsReferred
               || event instanceof FamilyEvent.SubjectRecorded;
-      if (fact ? meanings.of(field).locatesSubject() : ADDRESSES.contains(field)) {
+      if (fact ? isAddressFact.test(field) : ADDRESSES.contains(field)) {
         addresses.add(detail);
       } else if (!fact && field.equals(FamilyFields.HOUSEHOLD)) {
         households.add(detail);
