@@ -26,6 +26,7 @@ import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SurveyResults;
 import org.candour.application.assurance.learning.SurveyService;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -405,10 +406,37 @@ class LearningTest {
     assertThat(casework.sharing().awaiting(user("mk-together", "nina-calloway")))
         .extracting(SharedLearning::title)
         .containsExactly("When care ends");
+    String organisation =
+        casework
+            .organisations()
+            .view(MK_MANAGER)
+            .orElseThrow()
+            .organisations()
+            .get(0)
+            .displayName();
+    assertThat(recipients(MK_MANAGER, reference)).contains(organisation);
+    TenantUser susan = user("mk-together", "susan-bright");
+    assertThat(recipients(susan, reference)).isNotEmpty().doesNotContain(organisation);
+    CaseView view = casework.cases().view(susan, reference).orElseThrow();
+    assertThat(view.history())
+        .filteredOn(entry -> entry.event() instanceof LearningEvent.BulletinSent)
+        .flatMap(entry -> view.formatter().of(entry).sentences())
+        .singleElement()
+        .asString()
+        .endsWith("; the organisations in the directory.")
+        .doesNotContain(organisation);
     assertThat(fixture.publicPage.site(MK_MANAGER.partnership()).orElseThrow().releases())
         .noneMatch(release -> release.title().equals("When care ends"))
         .extracting(ReleaseRow::themes)
         .containsOnlyOnce(List.of("self-neglect", "coordination"));
+  }
+
+  private List<String> recipients(TenantUser reader, String reference) {
+    return learning(reader, reference).shared().stream()
+        .filter(item -> item.bulletin().isPresent())
+        .flatMap(item -> item.agencies().stream())
+        .map(SharedLearning.AgencyStatus::name)
+        .toList();
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.candour.application.people;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -33,7 +35,7 @@ public record PeopleViewBuilder(RequestContext request) {
         framework,
         day,
         moment,
-        roster,
+        manages() ? roster : withoutOthersContacts(roster),
         Engine.vacancies(framework, appointments, day),
         Engine.vacantPosts(framework, appointments, day),
         names(roster),
@@ -43,6 +45,19 @@ public record PeopleViewBuilder(RequestContext request) {
         Optional.empty(),
         JournalWriter.tag(journal.head()).hex(),
         request.data().history().scheduledAfter(LondonTime.dayOf(request.now())));
+  }
+
+  /**
+   * A contact would reveal their organisation. The user still sees themselves and their own cover.
+   */
+  private Roster withoutOthersContacts(Roster roster) {
+    Set<PersonId> own = new HashSet<>(Set.of(request.person()));
+    roster.contactDetails(request.person()).cover().ifPresent(cover -> own.add(cover.by()));
+    return roster.without(
+        status ->
+            status.appointment().holding() instanceof WorksFor
+                && !request.caller().canSeeAgency(status.appointment().agency())
+                && !own.contains(status.appointment().person()));
   }
 
   /** Adds the names of invitees, who appear nowhere else. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
@@ -94,10 +95,19 @@ public final class ReferralValidator {
           CaseEventValidator.unknown(
               agency, "agency", context.framework().agencies().keySet(), "agency"));
     } else if (!context.isBusinessUnit() && !context.worksFor(agency)) {
+      // Anyone can try an id, and must not learn from this who is in the directory.
+      String name =
+          context
+              .framework()
+              .register()
+              .agency(agency)
+              .filter(known -> !known.isOrganisation())
+              .map(Agency::name)
+              .orElse("that organisation");
       result.addViolation(
           Reason.authority(
                   "You can only make a referral for your own agency. You have no role with "
-                      + context.framework().register().agencyName(agency)
+                      + name
                       + ".")
               .withRemedy(
                   "Select your own agency, or ask the business unit to record the referral."));

@@ -3,12 +3,14 @@ package org.candour.engine.people;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.appointment.Appointment;
@@ -229,6 +231,18 @@ public record Roster(
   /** Returns whether the person has a recorded name. */
   public boolean knows(PersonId person) {
     return names.containsKey(person);
+  }
+
+  /** Returns a copy without some appointments, or the people who have no others. */
+  public Roster without(Predicate<AppointmentStatus> hidden) {
+    List<AppointmentStatus> kept = held.stream().filter(hidden.negate()).toList();
+    Set<PersonId> gone = new HashSet<>();
+    held.forEach(status -> gone.add(status.appointment().person()));
+    kept.forEach(status -> gone.remove(status.appointment().person()));
+    Map<PersonId, Value> named = new HashMap<>(names);
+    named.keySet().removeAll(gone);
+    return new Roster(
+        named, addresses, contactDetailsByPerson, invited, kept, accountRequests, accounts);
   }
 
   /** Returns all people, each under one id. */

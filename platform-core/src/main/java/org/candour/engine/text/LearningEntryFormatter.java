@@ -1,6 +1,9 @@
 package org.candour.engine.text;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.candour.domain.body.Agency;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.time.LondonTime;
@@ -22,7 +25,7 @@ record LearningEntryFormatter(CaseNames names) {
       return EntryText.of("Themes of a recommendation confirmed", themes(classified.themes()));
     }
     if (event instanceof LearningEvent.BulletinSent sent) {
-      return EntryText.of("Bulletin sent", "Sent to: " + agencies(sent.agencies()));
+      return EntryText.of("Bulletin sent", "Sent to: " + recipients(sent));
     }
     if (event instanceof LearningEvent.LearningMeetingArranged arranged) {
       return EntryText.of(
@@ -70,6 +73,18 @@ record LearningEntryFormatter(CaseNames names) {
 
   private String agencies(List<String> ids) {
     return list(ids.stream().map(this::agency).toList());
+  }
+
+  /** A bulletin goes to the whole directory, which the case's readers may not see. */
+  private String recipients(LearningEvent.BulletinSent sent) {
+    List<String> ids = new ArrayList<>(sent.agencies());
+    boolean toDirectory =
+        ids.removeAll(names.framework().organisations().stream().map(Agency::id).toList());
+    return list(
+        Stream.concat(
+                ids.stream().map(this::agency),
+                toDirectory ? Stream.of("the organisations in the directory") : Stream.empty())
+            .toList());
   }
 
   private static String list(List<String> names) {

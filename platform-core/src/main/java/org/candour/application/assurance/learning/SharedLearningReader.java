@@ -101,7 +101,8 @@ final class SharedLearningReader {
         Optional.empty(),
         bulletin.replyBy(),
         bulletin.agencies().stream()
-            .filter(agency -> reads || isOwn(agency))
+            // It goes to the whole directory.
+            .filter(agency -> (reads && request.caller().canSeeAgency(agency)) || isOwn(agency))
             .map(
                 agency ->
                     new SharedLearning.AgencyStatus(

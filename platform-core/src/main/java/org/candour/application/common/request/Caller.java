@@ -1,10 +1,12 @@
 package org.candour.application.common.request;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.TenantUser;
+import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -135,6 +137,33 @@ public record Caller(
 
   public boolean canSeePublicReferrals() {
     return inBusinessUnit || scrutineer;
+  }
+
+  public boolean canReadDirectory() {
+    return inBusinessUnit || scrutineer;
+  }
+
+  /**
+   * Whether the user may learn of an agency that nothing they read names. An organisation is often
+   * listed because of a case, so only its own people and the directory's readers may.
+   */
+  public boolean canSeeAgency(String id) {
+    return canReadDirectory()
+        || agencies.contains(id)
+        || Optional.ofNullable(framework.agencies().get(id))
+            .filter(Agency::isOrganisation)
+            .isEmpty();
+  }
+
+  /**
+   * Returns the agencies and organisations that a form may offer the user.
+   *
+   * @param named the ids of those that the user can already read of there
+   */
+  public List<Agency> visibleAgencies(Collection<String> named) {
+    return framework.agencies().values().stream()
+        .filter(agency -> canSeeAgency(agency.id()) || named.contains(agency.id()))
+        .toList();
   }
 
   public boolean canManageCalendar() {

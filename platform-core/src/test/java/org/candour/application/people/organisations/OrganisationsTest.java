@@ -18,12 +18,14 @@ import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.body.Register;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.Roster;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -95,6 +97,39 @@ class OrganisationsTest {
         .isInstanceOf(Outcome.Refused.class);
     assertThat(unit.execute("jo", new OrganisationCommand.AddContact(mill, contact("eve"), true)))
         .isInstanceOf(Outcome.NotFound.class);
+  }
+
+  @Test
+  void is_unknown_to_another_organisations_contact(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String weir = unit.addSchool("Weir School", "sam");
+    done(unit.execute("ann", new OrganisationCommand.AddContact(weir, contact("invitee"), true)));
+
+    Roster seen =
+        unit.casework().people().view(unit.user("jo"), Optional.empty()).orElseThrow().roster();
+    assertThat(seen.people()).extracting(PersonId::value).containsExactlyInAnyOrder("ann", "jo");
+    assertThat(seen.held())
+        .extracting(status -> status.appointment().agency())
+        .containsExactly("council", mill);
+    assertThat(
+            unit.casework()
+                .people()
+                .view(unit.user("ann"), Optional.empty())
+                .orElseThrow()
+                .roster()
+                .people())
+        .hasSize(4);
+    assertThat(
+            unit.casework()
+                .cases()
+                .refer(
+                    unit.user("jo"),
+                    new ReferralCommand.Refer("rapid", weir, Map.of(), Map.of()),
+                    CommandOptions.now()))
+        .asString()
+        .contains("for your own agency")
+        .doesNotContain("Weir");
   }
 
   @Test

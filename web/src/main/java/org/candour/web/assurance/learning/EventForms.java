@@ -2,6 +2,7 @@ package org.candour.web.assurance.learning;
 
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,8 +70,10 @@ record EventForms(LearningTarget target, FlashMessage done) {
   }
 
   private LearningRoute details(String title, FormData initial) {
+    Set<String> named = new HashSet<>(involvedAgencies());
+    named.addAll(initial.all(INVITED.name()));
     List<Option> agencies =
-        target.caller().framework().agencies().values().stream()
+        target.caller().visibleAgencies(named).stream()
             .map(agency -> new Option(agency.id(), agency.name()))
             .sorted(Comparator.comparing(Option::label))
             .toList();

@@ -10,6 +10,7 @@ import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.actions.ImportedAction;
 import org.candour.application.reviews.actions.ListedAction;
 import org.candour.domain.form.Option;
 import org.candour.web.common.Link;
@@ -47,7 +48,7 @@ public record ActionsPage(
     String query = ActionFilterParams.toQueryString(criteria);
     return new ActionsPage(
         base,
-        caller.framework().agencies().values().stream()
+        caller.visibleAgencies(page.rows().stream().map(ActionsPage::ownerId).toList()).stream()
             .map(agency -> new Option(agency.id(), agency.name()))
             .toList(),
         caller.framework().reviews().values().stream()
@@ -71,6 +72,12 @@ public record ActionsPage(
         totals,
         Urls.of("p", caller.user().partnership().value(), "history"),
         HistoryService.canImport(caller));
+  }
+
+  private static String ownerId(ListedAction row) {
+    return row instanceof ActionView live
+        ? live.action().agency()
+        : ((ImportedAction) row).item().progress().agency();
   }
 
   static String base(Caller caller) {

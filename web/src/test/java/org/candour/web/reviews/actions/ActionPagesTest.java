@@ -11,10 +11,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.figures.Measure;
@@ -30,7 +32,10 @@ import org.candour.document.read.table.Sheet;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
 import org.candour.document.write.xlsx.SpreadsheetWriter;
+import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
@@ -148,9 +153,7 @@ class ActionPagesTest {
     assertTrue(done.contains("Sign off this action"), done);
   }
 
-  @Test
-  void show_an_imported_action_in_the_plan_the_list_and_the_spreadsheet() throws Exception {
-    CaseView view = planned(true);
+  private static ImportedAction imported(Caller caller, String agency) {
     Optional<LocalDate> none = Optional.empty();
     PastItem item =
         new PastItem(
@@ -161,7 +164,8 @@ class ActionPagesTest {
             "Brief <all>.",
             List.of(),
             false,
-            PastItem.Progress.NONE,
+            new PastItem.Progress(
+                agency, PastItem.Progress.NONE.status(), none, none, Optional.empty(), none),
             PastItem.OWNER_LABEL + ": Both councils",
             "");
     PastReview past =
@@ -177,14 +181,22 @@ class ActionPagesTest {
             "",
             TODAY,
             List.of(item));
-    List<ListedAction> rows = List.of(new ImportedAction(view.caller(), past, item), action(view));
+    return new ImportedAction(caller, past, item);
+  }
+
+  @Test
+  void show_an_imported_action_in_the_plan_the_list_and_the_spreadsheet() throws Exception {
+    CaseView view = planned(true);
+    ImportedAction imported = imported(view.caller(), "");
+    List<ListedAction> rows = List.of(imported, action(view));
     Page frame = Page.of(view.caller(), MenuSection.ACTIONS, "Actions");
 
     String plan =
         TestPageRenderer.page(
             "actions/plan.vm",
             frame,
-            ActionPlanPage.of(view, List.of(), Optional.of(past), Optional.empty(), TODAY));
+            ActionPlanPage.of(
+                view, List.of(), Optional.of(imported.review()), Optional.empty(), TODAY));
     assertTrue(plan.contains("Both councils, no due date"), plan);
     String list =
         TestPageRenderer.page(
@@ -224,6 +236,34 @@ class ActionPagesTest {
     assertTrue(list.contains("Actions overdue in the whole partnership: 7"), list);
 
     assertTrue(list.contains("Awaiting sign-off"), list);
+  }
+
+  @Test
+  void filter_by_no_organisation_that_the_reader_has_no_reason_to_know() {
+    assertEquals(List.of("own", "owner"), organisationsInFilter(false));
+    assertEquals(List.of("own", "owner", "home"), organisationsInFilter(true));
+  }
+
+  private static List<String> organisationsInFilter(boolean inBusinessUnit) {
+    CaseView view = scenes().view();
+    List<String> ids = List.of("own", "owner", "home");
+    Framework framework =
+        view.framework()
+            .withOrganisations(
+                ids.stream()
+                    .map(id -> new Agency(id, id, Set.of(), Optional.empty(), Optional.of("")))
+                    .toList());
+    Caller caller =
+        new Caller(
+            view.caller().user(), "Jo", List.of(), Set.of("own"), inBusinessUnit, false, framework);
+    List<ListedAction> rows = List.of(imported(caller, "owner"));
+    return ActionsPage.of(
+            ListRows.Page.of(rows, 1, 50), caller, ActionSearchCriteria.open(), TODAY, List.of())
+        .agencies()
+        .stream()
+        .map(Option::id)
+        .filter(ids::contains)
+        .toList();
   }
 
   @Test
