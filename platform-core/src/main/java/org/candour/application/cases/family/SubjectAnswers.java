@@ -28,25 +28,32 @@ public record SubjectAnswers(CaseView view, List<JournalEntry> journal, String m
   }
 
   public boolean includes(JournalEntry entry, String field) {
+    return personOf(view, journal, entry, field).equals(Optional.of(member));
+  }
+
+  /** Returns the id of the person whom an answer is recorded about, who need not be a subject. */
+  public static Optional<String> personOf(
+      CaseView view, List<JournalEntry> journal, JournalEntry entry, String field) {
     JournalEvent event = entry.event();
     if (event instanceof CorrectionEvent.Corrected correction) {
       return journal.stream()
           .filter(original -> original.sequence() == correction.place())
-          .anyMatch(original -> includes(original, correction.field()));
+          .findFirst()
+          .flatMap(original -> personOf(view, journal, original, correction.field()));
     }
     if (event instanceof FamilyEvent change) {
-      return change.member().equals(member);
+      return Optional.of(change.member());
     }
     if (event instanceof FurtherReferralEvent.AboutPerson person) {
-      return view.referrals().whoIs(person, view.family()).equals(member);
+      return Optional.of(view.referrals().whoIs(person, view.family()));
     }
     if (event instanceof ContactEvent contact) {
-      return contact.about().equals(Optional.of(member));
+      return contact.about();
     }
-    return member.equals(Family.SUBJECT) && isOwnFact(entry, field);
+    return isOwnFact(view, entry, field) ? Optional.of(Family.SUBJECT) : Optional.empty();
   }
 
-  private boolean isOwnFact(JournalEntry entry, String field) {
+  private static boolean isOwnFact(CaseView view, JournalEntry entry, String field) {
     return view.frameworks()
         .version(entry.metadata().framework())
         .filter(

@@ -39,7 +39,6 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
-import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -53,7 +52,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.retention.MeetingRecords;
@@ -80,6 +78,7 @@ record InventoryBuilder(RequestContext request) {
     Map<Long, JournalEntry> visible =
         view.history().stream().collect(Collectors.toMap(JournalEntry::sequence, entry -> entry));
     CaseEntryFormatter formatter = view.formatter();
+    AnswerOwners owners = new AnswerOwners(view);
     List<Inventory.Target> targets = new ArrayList<>();
     for (JournalEntry entry : opened.journal().entries()) {
       List<Erasure> hidden = new ArrayList<>(RetentionStatus.personal(entry));
@@ -96,7 +95,7 @@ record InventoryBuilder(RequestContext request) {
                 field ->
                     formatter.title(shown)
                         + agencyOf(shown)
-                        + subjectOf(shown, view.family())
+                        + owners.of(shown, field).map(", about "::concat).orElse("")
                         + ": "
                         + labels.getOrDefault(field, field)));
       }
@@ -433,16 +432,6 @@ record InventoryBuilder(RequestContext request) {
   /** Turns "other-business" into "Other business". */
   private static String humanise(String id) {
     return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
-  }
-
-  /** Tells one subject's details from another's, without naming them. */
-  private static String subjectOf(JournalEntry entry, Family family) {
-    List<String> subjects = family.subjects().stream().map(FamilyMember::id).toList();
-    return entry.event() instanceof FamilyEvent event
-            && subjects.size() > 1
-            && subjects.contains(event.member())
-        ? " (subject " + (subjects.indexOf(event.member()) + 1) + ")"
-        : "";
   }
 
   /** Tells one agency's return from another's. */

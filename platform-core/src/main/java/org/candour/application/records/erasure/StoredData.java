@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Everything that can be erased in one scope. It describes each item and never contains its text,
- * so the business unit can erase what it may not read.
+ * Everything that can be erased in one scope. It describes each item without quoting it, and names
+ * only people whom the caller may see, so the business unit can erase what it may not read.
  */
 public record StoredData(String title, List<Item> items) {
   public StoredData {

@@ -162,6 +162,18 @@ class SiblingRecordsTest {
     siblings.execute(
         new FamilyCommand.ChangeFamilyMember(
             Siblings.OSCAR, Map.of("name", new Value.Text("Oskar Hartwell"))));
+    assertThat(
+            siblings
+                .casework()
+                .erasure()
+                .list(at.manager(), new ErasureScope.Case(siblings.reference()))
+                .orElseThrow()
+                .items())
+        .extracting(StoredData.Item::label)
+        .contains(
+            "Family member added, about Oskar Hartwell: Date of birth",
+            "Family member’s details changed, about Oskar Hartwell: Full name")
+        .anyMatch(label -> label.startsWith("Case details updated, about Evie Hartwell: "));
     eraseAndKeep(Siblings.OSCAR, "Evie Hartwell", "Oscar", "Oskar", "2018-09-03");
   }
 
