@@ -487,7 +487,7 @@ components:
         agency: { description: The agency that it comes under. Empty for none. }
     OrganisationReferrer:
       x-record: org.candour.api.people.organisations.OrganisationResponse$ReferrerResponse
-      description: Who referred for it through the public form. The details are unconfirmed and grant no access.
+      description: Who referred for it through the public form, if the caller can read that referral. The details are unconfirmed and grant no access.
     OrganisationContact:
       x-record: org.candour.api.people.organisations.OrganisationResponse$ContactResponse
       properties:

@@ -12,6 +12,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.records.copies.Copies;
+import org.candour.application.records.copies.DirectoryCopies;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -66,6 +67,9 @@ record CaseEraser(CaseCommandHandler cases) {
             cases.context().caller().framework());
     cases.context().data().eraseValues(row.id(), journal.entries(), events, cases.context().now());
     copies.erase();
+    // The hourly job may not have reached them yet.
+    CommandContext context = cases.context();
+    new DirectoryCopies(context.partnership(), context.tx(), context.data(), context.now()).erase();
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
     CaseListeners.enqueueWebhooks(
         cases.context(),

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param location the town or postcode that tells it from a namesake; may be empty
  * @param mailbox the team mailbox, which is notified of requests and reminders
  * @param archived whether it is no longer offered when agencies are asked
- * @param referrer the first person who sent a referral for it through the public form
  */
 public record Organisation(
     String id,
@@ -21,14 +20,7 @@ public record Organisation(
     String location,
     Optional<String> mailbox,
     Optional<String> telephone,
-    boolean archived,
-    Optional<UnconfirmedContact> referrer) {
-  /**
-   * The details that a referrer gave. They grant nothing until the business unit makes the person a
-   * contact.
-   */
-  public record UnconfirmedContact(String name, String address, String telephone) {}
-
+    boolean archived) {
   public static final int MAX_NAME_LENGTH = 120;
   public static final int MAX_LOCATION_LENGTH = 60;
 
@@ -40,6 +32,10 @@ public record Organisation(
         .filter(Character::isLetterOrDigit)
         .forEach(key::appendCodePoint);
     return key.toString();
+  }
+
+  public static boolean isSameName(String name, String other) {
+    return nameKey(name).equals(nameKey(other));
   }
 
   /** Returns the name with the location, which is unique in the partnership. */

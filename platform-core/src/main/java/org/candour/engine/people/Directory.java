@@ -1,5 +1,7 @@
 package org.candour.engine.people;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +14,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
-import org.candour.domain.pathway.Referrer;
 
 /**
  * A partnership's named organisations, read from its journal.
@@ -22,27 +23,38 @@ import org.candour.domain.pathway.Referrer;
  * Framework.policyAgencies} where only the policy's agencies are meant.
  *
  * @param all every organisation ever added, including archived ones, in order of name
+ * @param entries the entries that it was read from
  */
-public record Directory(List<Organisation> all) {
+public record Directory(List<Organisation> all, List<JournalEntry> entries) {
   private static final String ID_PREFIX = "org-";
 
   public Directory {
     all = List.copyOf(all);
+    entries = List.copyOf(entries);
   }
 
   /** Reads the directory. The latest entry about an organisation holds its details. */
   public static Directory in(List<JournalEntry> journal) {
     Map<String, Organisation> byId = new HashMap<>();
+    List<JournalEntry> entries = new ArrayList<>();
     for (JournalEntry entry : journal) {
       if (entry.effective()
           && entry.event() instanceof OrganisationEvent.OrganisationRecorded recorded) {
         byId.put(recorded.organisation(), toOrganisation(recorded));
+        entries.add(entry);
       }
     }
     return new Directory(
         byId.values().stream()
             .sorted(Comparator.comparing(Organisation::displayName, String.CASE_INSENSITIVE_ORDER))
-            .toList());
+            .toList(),
+        entries);
+  }
+
+  /** Returns the directory as it was recorded by an instant. */
+  public Directory asOf(Instant knownAt) {
+    return in(
+        entries.stream().filter(entry -> !entry.metadata().recorded().isAfter(knownAt)).toList());
   }
 
   /** Returns the organisation as one event describes it. Erased details are absent. */
@@ -54,14 +66,7 @@ public record Directory(List<Organisation> all) {
         recorded.location(),
         text(recorded, OrganisationEvent.OrganisationRecorded.MAILBOX),
         text(recorded, OrganisationEvent.OrganisationRecorded.TELEPHONE),
-        recorded.archived(),
-        text(recorded, Referrer.NAME)
-            .map(
-                name ->
-                    new Organisation.UnconfirmedContact(
-                        name,
-                        text(recorded, Referrer.EMAIL).orElse(""),
-                        text(recorded, Referrer.TELEPHONE).orElse(""))));
+        recorded.archived());
   }
 
   private static Optional<String> text(JournalEvent event, String answer) {
@@ -73,6 +78,16 @@ public record Directory(List<Organisation> all) {
 
   public Optional<Organisation> find(String id) {
     return all.stream().filter(organisation -> organisation.id().equals(id)).findFirst();
+  }
+
+  /** Finds an organisation by name. A name without its town is enough, unless several share it. */
+  public Optional<Organisation> named(String name) {
+    List<Organisation> namesakes =
+        all.stream().filter(known -> Organisation.isSameName(known.name(), name)).toList();
+    return all.stream()
+        .filter(known -> Organisation.isSameName(known.displayName(), name))
+        .findFirst()
+        .or(() -> namesakes.size() == 1 ? Optional.of(namesakes.get(0)) : Optional.empty());
   }
 
   /** Returns the organisations as parties to cases. */

@@ -1,9 +1,11 @@
 package org.candour.api.people.organisations;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.people.PeopleResponse;
+import org.candour.application.common.command.NewContact;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationContact;
@@ -50,7 +52,10 @@ public record OrganisationResponse(
   }
 
   static OrganisationResponse of(
-      Organisation organisation, DirectoryView view, Optional<IssuedInvitationLink> link) {
+      Organisation organisation,
+      DirectoryView view,
+      Map<String, NewContact> referrers,
+      Optional<IssuedInvitationLink> link) {
     return new OrganisationResponse(
         organisation.id(),
         organisation.agency(),
@@ -61,9 +66,11 @@ public record OrganisationResponse(
         organisation.telephone(),
         organisation.archived(),
         view.contactsOf(organisation.id()).stream().map(ContactResponse::of).toList(),
-        organisation
-            .referrer()
-            .map(given -> new ReferrerResponse(given.name(), given.address(), given.telephone())),
+        Optional.ofNullable(referrers.get(organisation.id()))
+            .map(
+                given ->
+                    new ReferrerResponse(
+                        given.name(), given.address(), given.telephone().orElse(""))),
         link.map(PeopleResponse.InvitationLinkResponse::of));
   }
 }

@@ -12,6 +12,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -19,12 +21,14 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
+import org.candour.domain.body.Organisation;
 
 /** REST endpoint for a partnership's directory of named organisations. */
 @Path("partnerships/{partnership}/organisations")
@@ -49,9 +53,15 @@ public class OrganisationsResource extends AbstractResource {
   @GET
   public Organisations list() {
     DirectoryView view = open();
+    Map<String, NewContact> referrers =
+        organisationService.referrers(
+            user(),
+            view.organisations().stream().map(Organisation::id).collect(Collectors.toSet()));
     return new Organisations(
         view.organisations().stream()
-            .map(organisation -> OrganisationResponse.of(organisation, view, Optional.empty()))
+            .map(
+                organisation ->
+                    OrganisationResponse.of(organisation, view, referrers, Optional.empty()))
             .toList());
   }
 
@@ -89,6 +99,7 @@ public class OrganisationsResource extends AbstractResource {
     return OrganisationResponse.of(
         view.find(saved.organisation()).orElseThrow(),
         view,
+        organisationService.referrers(user(), Set.of(saved.organisation())),
         saved.contact().flatMap(EnrolledContact::link));
   }
 

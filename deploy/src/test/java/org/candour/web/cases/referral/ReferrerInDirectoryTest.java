@@ -3,14 +3,39 @@ package org.candour.web.cases.referral;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.publication.PublishingCase.done;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.NewContact;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.ServiceEntries;
+import org.candour.application.common.store.Ids;
 import org.candour.application.people.organisations.DirectoryView;
+import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.records.copies.Copy;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.StoredData;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.body.Organisation;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.OrganisationEvent.OrganisationRecorded;
 import org.candour.domain.pathway.Referrer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +73,10 @@ class ReferrerInDirectoryTest {
           .extracting(Organisation::name)
           .containsExactly("Larch House", "Yew Lodge");
       Organisation home = directory.organisations().get(0);
-      assertThat(home.referrer().orElseThrow().address()).isEqualTo(desk.address);
+      assertThat(history(desk)).contains("Larch House").doesNotContain(desk.address, "Jo Penn");
+      NewContact jo = new NewContact("Jo Penn", desk.address, Optional.of("01632 960 555"));
+      assertThat(directory.proposedContacts(view)).isEqualTo(Map.of(home.id(), jo));
+      assertThat(referrers(desk, "mo")).isEqualTo(Map.of(home.id(), jo, "org-2", jo));
       assertThat(directory.contactsOf(home.id())).isEmpty();
       assertThat(view.assessment().reviews().get(0).agency()).isEqualTo(home.id());
 
@@ -80,5 +108,140 @@ class ReferrerInDirectoryTest {
                   .isDone())
           .isTrue();
     }
+  }
+
+  @Test
+  void has_its_referrer_shown_only_to_readers_of_the_referral_even_if_it_is_renamed()
+      throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      ReferralDesk desk = new ReferralDesk(installation);
+      CaseView view =
+          desk.accept(
+              done(desk.send(desk.answers("A fall.").with("agency", "council"))).reference());
+      desk.waitDays(1);
+      var renamed =
+          new OrganisationDetails("council", "The Larches", "", Optional.empty(), Optional.empty());
+      done(
+          desk.casework
+              .organisations()
+              .execute(
+                  desk.user("mo"),
+                  new OrganisationCommand.ChangeOrganisation("org-1", renamed, false),
+                  CommandOptions.now()));
+      assertThat(referrers(desk, "sam")).containsOnlyKeys("org-1");
+
+      done(
+          desk.casework
+              .access()
+              .execute(
+                  desk.user("mo"),
+                  view.reference(),
+                  new AccessCommand.DeclareConflict(desk.user("sam").person(), "Her uncle."),
+                  CommandOptions.now()));
+
+      assertThat(referrers(desk, "sam")).isEmpty();
+      assertThat(referrers(desk, "dee")).isEmpty();
+      assertThat(referrers(desk, "mo")).containsOnlyKeys("org-1");
+    }
+  }
+
+  @Test
+  void keeps_no_copy_of_its_referrer_that_an_earlier_release_made() throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      ReferralDesk desk = new ReferralDesk(installation);
+      TenantUser mo = desk.user("mo");
+      CaseView view = desk.accept(desk.sent("A fall."));
+      RecordId inCase = new RecordId(RecordId.Kind.CASE, view.reference());
+      copyReferrer(installation, desk);
+      assertThat(found(desk))
+          .containsExactly(inCase, new RecordId(RecordId.Kind.PERSON, "organisation/org-1"));
+
+      desk.casework.erasureCleanup().run(desk.partnership);
+      String cleaned = history(desk);
+      desk.casework.erasureCleanup().run(desk.partnership);
+
+      assertThat(history(desk))
+          .isEqualTo(cleaned)
+          .contains("office@example.org")
+          .doesNotContain("Jo Penn", desk.address, "960 555");
+      assertThat(found(desk)).containsExactly(inCase);
+      assertThat(referrers(desk, "mo")).containsOnlyKeys("org-1");
+
+      copyReferrer(installation, desk); // as an older node does during a rolling upgrade
+      var scope = new ErasureScope.Case(view.reference());
+      Set<String> hers =
+          desk.casework.erasure().list(mo, scope).orElseThrow().items().stream()
+              .filter(
+                  item -> item.label().matches(".*, about Jo Penn: Referrer’s (name|email|tel).*"))
+              .map(StoredData.Item::id)
+              .collect(Collectors.toSet());
+      assertThat(hers).hasSize(3);
+      assertThat(desk.casework.erasure().preview(mo, scope, hers).orElseThrow().copies())
+          .extracting(Copy::label)
+          .anyMatch(label -> label.startsWith("Directory of organisations"));
+      done(
+          desk.casework
+              .erasure()
+              .erase(
+                  mo,
+                  scope,
+                  new ErasureCommand.EraseItems(hers, "She asked."),
+                  CommandOptions.now()));
+
+      assertThat(history(desk)).doesNotContain("Jo Penn", desk.address, "960 555");
+      assertThat(found(desk)).isEmpty();
+      assertThat(referrers(desk, "mo")).isEmpty();
+    }
+  }
+
+  /** Writes the entry that release 1.1.0 does. */
+  private static void copyReferrer(InstallationFixture installation, ReferralDesk desk) {
+    JournalEvent copy =
+        new OrganisationRecorded(
+            "org-1",
+            "",
+            "Larch House",
+            "",
+            false,
+            Map.of(
+                OrganisationRecorded.MAILBOX, new Value.Text("office@example.org"),
+                Referrer.NAME, new Value.Text("Jo Penn"),
+                Referrer.EMAIL, new Value.Text(desk.address),
+                Referrer.TELEPHONE, new Value.Text("01632 960 555")));
+    JournalSubject subject = JournalSubject.ofPartnership(desk.id);
+    String id = Ids.ofPartnership(desk.partnership);
+    var cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              var data = new PartnershipData(desk.partnership, tx, cache, ReferralDesk.START);
+              new ServiceEntries(desk.partnership, tx, data, ReferralDesk.START)
+                  .append(subject, id, data.journal(subject, id), List.of(copy));
+              return true;
+            });
+  }
+
+  private static List<RecordId> found(ReferralDesk desk) {
+    return desk
+        .casework
+        .subjectAccess()
+        .search(desk.user("mo"), new PersonQuery(List.of("Jo Penn"), Optional.empty()), 1)
+        .orElseThrow()
+        .results()
+        .rows()
+        .stream()
+        .map(SubjectAccessResults.Result::id)
+        .toList();
+  }
+
+  private static Map<String, NewContact> referrers(ReferralDesk desk, String reader) {
+    return desk.casework.organisations().referrers(desk.user(reader), Set.of("org-1", "org-2"));
+  }
+
+  private static String history(ReferralDesk desk) {
+    PeopleHistory history = desk.casework.auditTrail().ofPartnership(desk.user("mo")).orElseThrow();
+    assertThat(history.chainHolds()).isTrue();
+    return history.entries().toString();
   }
 }

@@ -1,28 +1,44 @@
 package org.candour.application.people.organisations;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.NewContact;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.body.Organisation;
+import org.candour.engine.people.Directory;
 
 /**
  * The directory as the business unit and the scrutineer see it.
  *
- * @param organisations in order of name, including archived ones
  * @param contacts the contacts by agency or organisation id
  */
 public record DirectoryView(
-    Caller caller,
-    List<Organisation> organisations,
-    Map<String, List<OrganisationContact>> contacts) {
+    Caller caller, Directory directory, Map<String, List<OrganisationContact>> contacts) {
   public DirectoryView {
-    organisations = List.copyOf(organisations);
     contacts = Map.copyOf(contacts);
   }
 
+  /** Returns them in order of name, including archived ones. */
+  public List<Organisation> organisations() {
+    return directory.all();
+  }
+
   public Optional<Organisation> find(String id) {
-    return organisations.stream().filter(organisation -> organisation.id().equals(id)).findFirst();
+    return directory.find(id);
+  }
+
+  /**
+   * Returns the person who referred a case for each organisation that has no contact, by
+   * organisation id. Their details are unconfirmed, and grant nothing until they are made a
+   * contact.
+   */
+  public Map<String, NewContact> proposedContacts(CaseView view) {
+    Map<String, NewContact> referrers = new HashMap<>(ReferrerFinder.in(view, directory));
+    referrers.keySet().removeIf(organisation -> !contactsOf(organisation).isEmpty());
+    return referrers;
   }
 
   public List<OrganisationContact> contactsOf(String id) {
@@ -30,7 +46,7 @@ public record DirectoryView(
   }
 
   public static boolean isReadableBy(Caller caller) {
-    return isManagedBy(caller) || caller.scrutineer();
+    return caller.canReadDirectory();
   }
 
   static boolean isManagedBy(Caller caller) {

@@ -1,7 +1,10 @@
 package org.candour.application.people.organisations;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
@@ -32,12 +35,27 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, OrganisationService::view).flatMap(view -> view);
   }
 
+  /**
+   * Returns who referred for each of these organisations through the public form, by organisation
+   * id, as far as the user may read the directory and that referral.
+   */
+  public Map<String, NewContact> referrers(TenantUser user, Set<String> organisations) {
+    return queries
+        .read(
+            user,
+            request ->
+                request.caller().canReadDirectory()
+                    ? new ReferrerFinder(request).of(organisations)
+                    : Map.<String, NewContact>of())
+        .orElse(Map.of());
+  }
+
   private static Optional<DirectoryView> view(RequestContext request) {
     Caller caller = request.caller();
     return DirectoryView.isReadableBy(caller)
         ? Optional.of(
             new DirectoryView(
-                caller, request.data().directory().all(), new AgencyContacts(request).all()))
+                caller, request.data().directory(), new AgencyContacts(request).all()))
         : Optional.empty();
   }
 

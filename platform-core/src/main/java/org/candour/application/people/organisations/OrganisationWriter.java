@@ -13,7 +13,6 @@ import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
-import org.candour.domain.pathway.Referrer;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.WorkEmailAddress;
 
@@ -23,7 +22,7 @@ public record OrganisationWriter(CommandContext context) {
   public String add(OrganisationDetails details) {
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     String id = Directory.in(journal.entries()).nextId(context.caller().framework());
-    append(journal, List.of(toEvent(id, details, false, Optional.empty())));
+    append(journal, List.of(toEvent(id, details, false)));
     return id;
   }
 
@@ -39,9 +38,8 @@ public record OrganisationWriter(CommandContext context) {
       String key = Organisation.nameKey(details.displayName());
       String id = ids.get(key);
       if (id == null) {
-        id = new Directory(listed).nextId(context.caller().framework());
-        OrganisationEvent.OrganisationRecorded event =
-            toEvent(id, details, false, Optional.empty());
+        id = new Directory(listed, List.of()).nextId(context.caller().framework());
+        OrganisationEvent.OrganisationRecorded event = toEvent(id, details, false);
         events.add(event);
         listed.add(Directory.toOrganisation(event));
         ids.put(key, id);
@@ -55,18 +53,9 @@ public record OrganisationWriter(CommandContext context) {
   }
 
   void change(String id, OrganisationDetails details, boolean archived) {
-    save(
-        id, details, archived, context.data().directory().find(id).flatMap(Organisation::referrer));
-  }
-
-  void save(
-      String id,
-      OrganisationDetails details,
-      boolean archived,
-      Optional<Organisation.UnconfirmedContact> referrer) {
     append(
         PartnershipJournal.of(context.request()).journal(),
-        List.of(toEvent(id, details, archived, referrer)));
+        List.of(toEvent(id, details, archived)));
   }
 
   private void append(PartnershipData.StoredJournal journal, List<JournalEvent> events) {
@@ -75,14 +64,8 @@ public record OrganisationWriter(CommandContext context) {
   }
 
   private static OrganisationEvent.OrganisationRecorded toEvent(
-      String id,
-      OrganisationDetails details,
-      boolean archived,
-      Optional<Organisation.UnconfirmedContact> referrer) {
+      String id, OrganisationDetails details, boolean archived) {
     Map<String, Value> answers = new HashMap<>();
-    put(answers, Referrer.NAME, referrer.map(Organisation.UnconfirmedContact::name));
-    put(answers, Referrer.EMAIL, referrer.map(Organisation.UnconfirmedContact::address));
-    put(answers, Referrer.TELEPHONE, referrer.map(Organisation.UnconfirmedContact::telephone));
     put(
         answers,
         OrganisationEvent.OrganisationRecorded.MAILBOX,

@@ -15,6 +15,7 @@ import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.admin.SandboxRepository;
 import org.candour.application.common.store.admin.SandboxRow;
 import org.candour.application.common.store.erasure.ErasureRepository;
+import org.candour.application.records.copies.DirectoryCopies;
 import org.candour.application.records.copies.ReportQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -49,6 +50,8 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
     } else {
       eraseCommentsOnErasedCases(partnership);
       eraseQuotationsInReports(partnership);
+      runner.found(
+          partnership, (data, tx, now) -> new DirectoryCopies(partnership, tx, data, now).erase());
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
@@ -18,6 +19,8 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.copies.Copies;
+import org.candour.application.records.copies.Copy;
+import org.candour.application.records.copies.DirectoryCopies;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.rule.Reason;
 
@@ -83,7 +86,13 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
             .orElseGet(() -> redaction(request, inventory, values));
     redaction.exclude(erasedDrafts);
     return ErasureImpact.ofValues(request, inventory.subject(), inventory.journal(), redaction)
-        .with(copies.map(Copies::listed).orElse(List.of()));
+        .with(copies.map(found -> listed(request, found)).orElse(List.of()));
+  }
+
+  private static List<Copy> listed(RequestContext request, Copies copies) {
+    var inDirectory =
+        new DirectoryCopies(request.partnership(), request.tx(), request.data(), request.now());
+    return Stream.concat(copies.listed().stream(), inDirectory.listed().stream()).toList();
   }
 
   private static DraftRedaction redaction(

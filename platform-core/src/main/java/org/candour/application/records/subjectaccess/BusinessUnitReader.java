@@ -17,6 +17,7 @@ import org.candour.application.common.store.MeetingItemRow;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.audittrail.AuditTrailService;
+import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.application.work.search.SearchCandidates;
 
@@ -63,9 +64,13 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
         .orElseThrow(NoAccessException::new);
   }
 
+  /** Returns the records in the partnership's own journal: its people, then its directory. */
   List<HeldRecord> people() {
-    return RoleHolderRecords.ofPeople(
-        new AuditTrailService(queries).ofPartnership(user).orElseThrow(NoAccessException::new));
+    PeopleHistory history =
+        new AuditTrailService(queries).ofPartnership(user).orElseThrow(NoAccessException::new);
+    return Stream.concat(
+            RoleHolderRecords.ofPeople(history).stream(), OrganisationRecords.of(history).stream())
+        .toList();
   }
 
   /**

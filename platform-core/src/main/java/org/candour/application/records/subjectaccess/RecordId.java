@@ -9,15 +9,29 @@ import java.util.Optional;
  * {@code person:helen-marsh}.
  */
 public record RecordId(Kind kind, String key) {
+  private static final String ORGANISATION = "organisation/";
+
   /** The kinds of record. */
   public enum Kind {
     CASE,
     MEETING,
+    /** One of the partnership's people, or an organisation in its directory. */
     PERSON,
     /** A public referral that is waiting or was declined. */
     REFERRAL,
     /** An imported review. */
     HISTORY
+  }
+
+  static RecordId ofOrganisation(String id) {
+    return new RecordId(Kind.PERSON, ORGANISATION + id);
+  }
+
+  /** Returns the id of the organisation, if this is the record of one. */
+  public Optional<String> organisation() {
+    return kind == Kind.PERSON && key.startsWith(ORGANISATION)
+        ? Optional.of(key.substring(ORGANISATION.length()))
+        : Optional.empty();
   }
 
   /** Parses what {@link #text} wrote. */

@@ -36,7 +36,7 @@ final class RoleHolderRecords {
                   new CaseSubject(List.of(name), Optional.empty()),
                   person.getValue().stream()
                       .map(formatter::of)
-                      .map(entry -> personSection(entry, recorded))
+                      .map(entry -> section(entry, List.of(recorded.topic())))
                       .toList(),
                   List.of(),
                   List.of(),
@@ -50,13 +50,14 @@ final class RoleHolderRecords {
     return records;
   }
 
-  private static RecordSection personSection(FormattedEntry entry, RecordedPerson person) {
+  /** Sets out an entry of the partnership's journal. */
+  static RecordSection section(FormattedEntry entry, List<Topic> topics) {
     return EntryPassages.section(
         entry,
         "",
         entry.answers().stream()
             .map(answer -> RecordLine.of(new Passage.Answer(answer.label(), answer.answer())))
             .toList(),
-        List.of(person.topic()));
+        topics);
   }
 }

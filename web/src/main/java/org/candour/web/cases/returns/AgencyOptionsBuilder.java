@@ -28,6 +28,7 @@ final class AgencyOptionsBuilder {
   private final List<AgencyRepresentatives> representatives;
   private final FormData form;
   private final Set<String> selected;
+  private final Set<String> withProposedContact;
   private int count;
 
   AgencyOptionsBuilder(
@@ -41,6 +42,7 @@ final class AgencyOptionsBuilder {
     this.directory = directory;
     this.representatives = representatives;
     this.form = form;
+    this.withProposedContact = directory.proposedContacts(view).keySet();
     this.selected =
         form.fields().isEmpty() && target.asked().isEmpty()
             ? linkedToCase()
@@ -119,8 +121,8 @@ final class AgencyOptionsBuilder {
         AgencyRequestForm.AGENCIES + (count > 1 ? "-" + count : ""),
         agency,
         name,
-        contacts.isEmpty() && directory.find(agency).flatMap(Organisation::referrer).isPresent()
-            ? "Its contact details came from the public form. Check them, because that person will be invited to this case"
+        withProposedContact.contains(agency)
+            ? "Its contact details came from the referral. Check them, because that person will be invited to this case"
             : hint(contacts, organisation, needsContact),
         selected.contains(agency),
         organisation ? List.of() : known.map(this::candidates).orElse(List.of()),

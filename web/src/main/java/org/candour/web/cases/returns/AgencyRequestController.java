@@ -74,8 +74,11 @@ public class AgencyRequestController extends AbstractController {
     return requestFlow(
             view, new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()))
         .show(
-            AgencyRequestForm.withReferrers(
-                organisationService.view(user()).orElseThrow(NotFoundException::new)));
+            AgencyRequestForm.withContacts(
+                organisationService
+                    .view(user())
+                    .orElseThrow(NotFoundException::new)
+                    .proposedContacts(view)));
   }
 
   /** Requests or chases returns, according to the {@code do} field. */

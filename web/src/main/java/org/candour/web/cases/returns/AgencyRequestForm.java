@@ -15,8 +15,6 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
-import org.candour.application.people.organisations.DirectoryView;
-import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
@@ -58,17 +56,11 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
     return new OrganisationContactFields("new-" + agency + "-", data);
   }
 
-  /** Proposes its referrer as the contact of each organisation that has none. */
-  static FormData withReferrers(DirectoryView directory) {
+  /** Returns a form with a new contact filled in for each of these organisations, by id. */
+  static FormData withContacts(Map<String, NewContact> contacts) {
     FormData data = FormData.empty();
-    for (Organisation organisation : directory.organisations()) {
-      if (directory.contactsOf(organisation.id()).isEmpty()) {
-        data =
-            organisation
-                .referrer()
-                .map(newContact(organisation.id(), data)::filledWith)
-                .orElse(data);
-      }
+    for (Map.Entry<String, NewContact> contact : contacts.entrySet()) {
+      data = newContact(contact.getKey(), data).filledWith(contact.getValue());
     }
     return data;
   }

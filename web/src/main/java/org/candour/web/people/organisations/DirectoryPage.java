@@ -34,15 +34,9 @@ public record DirectoryPage(
    * One organisation.
    *
    * @param contacts each contact with their telephone number
-   * @param referrer the name of someone who referred for it; empty if none is recorded
    */
   public record Row(
-      String name,
-      String href,
-      List<String> contacts,
-      String referrer,
-      String mailbox,
-      String telephone) {}
+      String name, String href, List<String> contacts, String mailbox, String telephone) {}
 
   static DirectoryPage of(DirectoryView view, List<Link> tabs, String search) {
     Caller caller = view.caller();
@@ -85,7 +79,6 @@ public record DirectoryPage(
         organisation.displayName(),
         OrganisationsController.url(view.caller(), organisation.id()),
         view.contactsOf(organisation.id()).stream().map(OrganisationContact::label).toList(),
-        organisation.referrer().map(Organisation.UnconfirmedContact::name).orElse(""),
         organisation.mailbox().orElse(""),
         organisation.telephone().orElse(""));
   }

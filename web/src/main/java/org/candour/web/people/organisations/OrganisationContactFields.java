@@ -3,7 +3,6 @@ package org.candour.web.people.organisations;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.NewContact;
-import org.candour.domain.body.Organisation;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -48,9 +47,9 @@ public record OrganisationContactFields(String prefix, FormData form) {
   }
 
   /** Returns the form with these details in the inputs. */
-  public FormData filledWith(Organisation.UnconfirmedContact contact) {
+  public FormData filledWith(NewContact contact) {
     return form.with(prefix + "name", contact.name())
         .with(prefix + "address", contact.address())
-        .with(prefix + "telephone", contact.telephone());
+        .with(prefix + "telephone", contact.telephone().orElse(""));
   }
 }

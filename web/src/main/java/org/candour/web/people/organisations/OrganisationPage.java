@@ -1,8 +1,10 @@
 package org.candour.web.people.organisations;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.command.NewContact;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.body.Organisation;
@@ -40,8 +42,10 @@ public record OrganisationPage(
       String name, String href, String address, String telephone, boolean invited) {}
 
   static OrganisationPage of(
-      DirectoryView view, Organisation organisation, List<InvitationLinkPage> links) {
-
+      DirectoryView view,
+      Organisation organisation,
+      Optional<NewContact> referrer,
+      List<InvitationLinkPage> links) {
     Caller caller = view.caller();
 
     return new OrganisationPage(
@@ -50,11 +54,10 @@ public record OrganisationPage(
         Organisation.groupName(caller.framework().register(), organisation.agency()),
         organisation.mailbox().orElse(""),
         organisation.telephone().orElse(""),
-        organisation
-            .referrer()
+        referrer
             .map(
                 given ->
-                    Stream.of(given.name(), given.address(), given.telephone())
+                    Stream.of(given.name(), given.address(), given.telephone().orElse(""))
                         .filter(detail -> !detail.isEmpty())
                         .collect(Collectors.joining(", ")))
             .orElse(""),

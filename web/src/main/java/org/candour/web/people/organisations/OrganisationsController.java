@@ -13,6 +13,9 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -181,13 +184,13 @@ public class OrganisationsController extends AbstractController {
     return showDetails(open(), saved.organisation(), banner, links);
   }
 
-  private static Response showDetails(
+  private Response showDetails(
       DirectoryView view, String id, String banner, List<InvitationLinkPage> links) {
     Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
     return detailsFlow(view, organisation, banner, links).show();
   }
 
-  private static FormFlow detailsFlow(
+  private FormFlow detailsFlow(
       DirectoryView view,
       Organisation organisation,
       String banner,
@@ -198,8 +201,13 @@ public class OrganisationsController extends AbstractController {
                 new FormPage(
                     "organisations/organisation.vm",
                     layout,
-                    OrganisationPage.of(view, organisation, links)))
+                    OrganisationPage.of(view, organisation, referrer(organisation), links)))
         .editing(OrganisationPage.withStored(organisation, FormData.empty()));
+  }
+
+  private Optional<NewContact> referrer(Organisation organisation) {
+    String id = organisation.id();
+    return Optional.ofNullable(organisationService.referrers(user(), Set.of(id)).get(id));
   }
 
   private static String describe(EnrolledContact contact) {

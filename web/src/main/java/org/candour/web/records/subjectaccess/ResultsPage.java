@@ -75,7 +75,12 @@ public record ResultsPage(
       case HISTORY -> Urls.of("history", id.key());
       case REFERRAL -> Urls.of("referrals", id.key());
       case MEETING -> Urls.of("meetings", id.body(), id.meeting());
-      case PERSON -> "/people/person?who=" + Urls.encode(id.key());
+      case PERSON ->
+          id.organisation()
+              .map(
+                  organisation ->
+                      "/organisations/details?organisation=" + Urls.encode(organisation))
+              .orElse("/people/person?who=" + Urls.encode(id.key()));
     };
   }
 }

@@ -21,6 +21,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -90,25 +91,25 @@ class RequestPagesTest {
     DirectoryView directory =
         new DirectoryView(
             view.caller(),
-            List.of(
-                new Organisation(
-                    "org-1",
-                    agency,
-                    "Mill <School>",
-                    "",
-                    Optional.empty(),
-                    Optional.empty(),
-                    false,
-                    Optional.empty()),
-                new Organisation(
-                    "org-2",
-                    agency,
-                    "Closed School",
-                    "",
-                    Optional.empty(),
-                    Optional.empty(),
-                    true,
-                    Optional.empty())),
+            new Directory(
+                List.of(
+                    new Organisation(
+                        "org-1",
+                        agency,
+                        "Mill <School>",
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        false),
+                    new Organisation(
+                        "org-2",
+                        agency,
+                        "Closed School",
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        true)),
+                List.of()),
             Map.of());
     AgencyRequestForm form =
         new AgencyRequestForm(target(view), view.assessment().facts(), FormData.empty());
