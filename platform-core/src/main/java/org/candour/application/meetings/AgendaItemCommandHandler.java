@@ -29,6 +29,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.ConflictedVotes;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
@@ -286,6 +287,12 @@ record AgendaItemCommandHandler(
       ItemStanding item) {
     JournalEvent concluded = new AgendaEvent.ItemConcluded(status.meeting(), item.item(), option);
     List<JournalEntry> inBody = work.accept(bodyFile, journal, concluded);
+    List<Reason> conflicted =
+        ConflictedVotes.in(
+            inCase.basedOnSitting().orElseThrow(), Optional.of(row.id()), status, bodyFile);
+    if (!conflicted.isEmpty()) {
+      throw RollbackException.refused(conflicted);
+    }
     PartnershipData.StoredJournal after = appendToBoth(row, ofCase, inCase, journal, inBody);
     work.tx()
         .meetings()

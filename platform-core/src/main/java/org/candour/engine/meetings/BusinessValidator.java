@@ -1,5 +1,6 @@
 package org.candour.engine.meetings;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.candour.domain.body.AgendaItem;
@@ -103,8 +104,7 @@ record BusinessValidator(
       requireUnderWay(meeting);
       TextAnswers.require(
           result, motion, BusinessEvent.WORDING, FieldKind.NARRATIVE, "the wording of the motion");
-      new MotionValidator(BusinessSitting.of(bodyFile, meeting, item, times().eventTime()), result)
-          .validate(motion);
+      validateVote(motion, item, meeting);
     } else if (event instanceof PaperAttached paper) {
       requireMember();
       new AttachmentValidator(authority, person(), result).validate(paper, item.papers());
@@ -174,6 +174,17 @@ record BusinessValidator(
                             "inPublic",
                             "The policy makes this item exempt, so it cannot be taken in public.")
                         .withRule(standing.rule())));
+  }
+
+  private void validateVote(MotionPut motion, BusinessItem item, MeetingStatus meeting) {
+    List<Reason> conflicted =
+        ConflictedVotes.in(motion.sitting(), item.caseId(), meeting, bodyFile);
+    if (conflicted.isEmpty()) {
+      new MotionValidator(BusinessSitting.of(bodyFile, meeting, item, times().eventTime()), result)
+          .validate(motion);
+    } else {
+      result.addViolation(conflicted);
+    }
   }
 
   private void validateOutcome(ItemClosed closed, BusinessItem item, MeetingStatus meeting) {

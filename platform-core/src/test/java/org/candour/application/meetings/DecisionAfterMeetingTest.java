@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -114,6 +115,20 @@ class DecisionAfterMeetingTest {
         .isInstanceOf(Outcome.Refused.class)
         .asString()
         .contains("Not quorate");
+    PersonId chair = new PersonId("director");
+    done(
+        held.at()
+            .casework()
+            .access()
+            .execute(
+                held.at().user("manager"),
+                held.reference(),
+                new AccessCommand.DeclareConflict(chair, "An aunt."),
+                CommandOptions.now()));
+    assertThat(held.decide(Map.of(), vote("director", "for-council", Ballot.AYE)))
+        .isInstanceOf(Outcome.Refused.class)
+        .asString()
+        .contains("has a conflict of interest in this item, so cannot vote");
     assertThat(held.decisions()).isEmpty();
   }
 

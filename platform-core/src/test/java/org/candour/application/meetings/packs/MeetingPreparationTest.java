@@ -316,6 +316,19 @@ class MeetingPreparationTest {
               assertThat(mail.subject()).startsWith("Late papers: ");
               assertThat(mail.link().path()).endsWith("packs", "2");
             });
+
+    TenantUser director = at.panel.user("director");
+    assertThat(at.packs.view(director, at.meeting, 1).toString()).contains(at.reference);
+    done(
+        at.casework
+            .access()
+            .execute(
+                at.manager,
+                at.reference,
+                new AccessCommand.DeclareConflict(director.person(), "An aunt."),
+                CommandOptions.now()));
+    assertThat(at.packs.view(director, at.meeting, 1).toString())
+        .doesNotContain(at.reference, "Alex");
   }
 
   @Test
