@@ -62,7 +62,7 @@ public record AuditTrailService(QueryRunner queries) {
     return Optional.of(
         new PeopleHistory(
             view,
-            new AuditSampler(request).redact(entries),
+            new PrivateReasons(request).redact(new AuditSampler(request).redact(entries)),
             stored,
             JournalReader.isIntact(partnership, stored)));
   }
