@@ -39,6 +39,8 @@ final class PublicReferralRows {
         List.of(PublicReferralRow.State.WAITING),
         "ReferralAccessRepository.oldestWaiting",
         List.of(5),
+        "ReferralAccessRepository.ownConflicts",
+        List.of(),
         "ReferralAccessRepository.unmatched",
         List.of(),
         "ReferralAccessRepository.casesWithExclusions",

@@ -10,6 +10,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
 
 /**
  * The people who read the figures. They can open different cases, but must be given the same
@@ -54,7 +55,11 @@ final class Readers {
     PersonId person = conflicted.orElseGet(world.cast()::addUnitReader);
     conflicted = Optional.of(person);
     for (String reference : world.tally().cases()) {
-      if (declared.add(reference)) {
+      // Two simulated cases can be about one person, and the conflict then carries over.
+      if (declared.add(reference)
+          && !Engine.access(CaseState.read(world, reference).file())
+              .conflicts()
+              .containsKey(person)) {
         new Amendments(world, reference).declareConflict(person);
       }
     }

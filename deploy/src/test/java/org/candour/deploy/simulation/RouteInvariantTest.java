@@ -29,13 +29,15 @@ import org.candour.deploy.simulation.RoutedReferral.Route;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.cases.PublicReferralRules;
-import org.candour.engine.family.Family;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Sends one {@link RoutedReferral} by each route, and compares with a signed-in referral. */
+/**
+ * Sends one {@link RoutedReferral} by each route, and compares with a signed-in referral. An uncle
+ * has a conflict of interest in the half-sister's case, and a neighbour in that of the namesakes.
+ */
 @Tag("simulation")
 @Tag("invariant")
 @Tag("sampled")
@@ -47,6 +49,8 @@ class RouteInvariantTest {
   private World world;
   private Observations observations;
   private TenantUser manager;
+  private PersonId uncle;
+  private PersonId neighbour;
 
   static List<Policy> policies() {
     return TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("mk-together", false));
@@ -60,16 +64,19 @@ class RouteInvariantTest {
       observations = new Observations(world, installation);
       manager = world.cast().manager();
       Attempts.submit(options -> world.casework().referralInbox().turn(manager, true, options));
-      PersonId uncle = world.cast().addUnitReader();
-      Set<String> expected = observe(Route.SIGNED_IN, uncle);
+      uncle = world.cast().addUnitReader();
+      neighbour = world.cast().addUnitReader();
+      Set<String> expected = observe(Route.SIGNED_IN);
       assertThat(expected)
           .contains(
               "name check: mother", "search: sister", "subject access: mother", "case pack: sister")
-          .doesNotContain("after erasure: subject", "conflicted reader: subject");
+          .contains("open to the neighbour")
+          .doesNotContain("after erasure: subject")
+          .noneMatch(line -> line.contains("uncle"));
       List<String> differences = new ArrayList<>();
-      for (Route route : EnumSet.complementOf(EnumSet.of(Route.SIGNED_IN))) {
-        Set<String> seen = observe(route, uncle);
-        boolean accepted = route == Route.ACCEPTED || route == Route.ADDED;
+      for (Route route : publicRoutes()) {
+        Set<String> seen = observe(route);
+        boolean accepted = route != Route.WAITING && route != Route.DECLINED;
         expected.stream()
             .filter(line -> !seen.contains(line) && (accepted || !line.startsWith("case ")))
             .forEach(line -> differences.add(route + " lacks " + line));
@@ -81,21 +88,32 @@ class RouteInvariantTest {
     }
   }
 
+  private Set<Route> publicRoutes() {
+    if (!TestScope.WHOLE) {
+      return EnumSet.of(Route.WAITING, Route.ACCEPTED, Route.ADDED);
+    }
+    Set<Route> routes = EnumSet.complementOf(EnumSet.of(Route.SIGNED_IN));
+    if (RoutedReferral.ledElsewhere(world).isEmpty()) {
+      routes.remove(Route.LED_ELSEWHERE);
+    }
+    return routes;
+  }
+
+  private void declareConflict(PersonId person, String reference) {
+    var declare = new AccessCommand.DeclareConflict(person, "Knows the family.");
+    Attempts.submit(
+        options -> world.casework().access().execute(manager, reference, declare, options));
+  }
+
   /** Returns each place with each detail that is found there. */
-  private Set<String> observe(Route route, PersonId uncle) {
+  private Set<String> observe(Route route) {
     ReviewType type =
         new PublicReferralRules(world.framework()).types(world.clock().today()).get(0);
     RoutedReferral referral = new RoutedReferral(world, type, letters);
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .access()
-                .execute(
-                    manager,
-                    referral.earlierCase,
-                    new AccessCommand.DeclareConflict(uncle, "A relative."),
-                    options));
+    if (route == Route.SIGNED_IN) {
+      declareConflict(neighbour, referral.referNamesakes());
+    }
+    declareConflict(uncle, referral.halfSistersCase);
     referral.send(route);
     Set<String> seen = new TreeSet<>();
     BiConsumer<String, Predicate<String>> look =
@@ -109,9 +127,15 @@ class RouteInvariantTest {
     look.accept("name check", this::isMatched);
     look.accept("search", this::isFound);
     look.accept("subject access", this::isHeld);
-    look.accept("conflicted reader", readBy(uncle, referral)::contains);
+    look.accept("uncle", readBy(uncle, referral)::contains);
+    if (canOpen(neighbour, referral)) {
+      seen.add("open to the neighbour");
+    }
     referral.inCase.ifPresent(
         reference -> {
+          if (world.casework().cases().view(user(uncle), referral.earlierCase).isPresent()) {
+            seen.add("uncle: the subjects' earlier case");
+          }
           Attempts.result(
               world
                   .services()
@@ -124,7 +148,7 @@ class RouteInvariantTest {
         });
     Stream.concat(Stream.of(referral.earlierCase), referral.inCase.stream())
         .distinct()
-        .forEach(this::eraseSubject);
+        .forEach(reference -> erase(reference, referral.details.get("subject")));
     look.accept("after erasure", this::isHeld);
     return seen;
   }
@@ -161,20 +185,37 @@ class RouteInvariantTest {
   }
 
   private String readBy(PersonId person, RoutedReferral referral) {
-    return referral
-            .receipt
-            .flatMap(
-                reference ->
-                    world.casework().referralInbox().view(world.cast().user(person), reference))
-            .flatMap(PublicReferralView::sent)
-            .map(sent -> sent.referral().toString())
-            .orElse("")
+    return asSent(person, referral).orElse("")
         + referral.inCase.map(reference -> observations.of(person, reference));
   }
 
-  private void eraseSubject(String reference) {
-    var erase =
-        new ErasureCommand.EraseItems(Set.of("subject." + Family.SUBJECT), "It was asked for.");
+  private boolean canOpen(PersonId person, RoutedReferral referral) {
+    return referral
+        .inCase
+        .map(reference -> world.casework().cases().view(user(person), reference).isPresent())
+        .orElseGet(() -> asSent(person, referral).isPresent());
+  }
+
+  private Optional<String> asSent(PersonId person, RoutedReferral referral) {
+    return referral
+        .receipt
+        .flatMap(reference -> world.casework().referralInbox().view(user(person), reference))
+        .flatMap(PublicReferralView::sent)
+        .map(sent -> sent.referral().toString());
+  }
+
+  private TenantUser user(PersonId person) {
+    return world.cast().user(person);
+  }
+
+  private void erase(String reference, String name) {
+    String member =
+        world.openCase(manager, reference).family().subjects().stream()
+            .filter(subject -> subject.name().equals(Optional.of(name)))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    var erase = new ErasureCommand.EraseItems(Set.of("subject." + member), "It was asked for.");
     Attempts.submit(
         options ->
             world

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.PublicReferralCommand.PersonChoice;
+import org.candour.application.common.command.PublicReferralCommand.PersonChoice.Place;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.domain.criteria.Facts;
@@ -21,13 +23,16 @@ import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.cases.PublicReferralRules;
+import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
+import org.candour.engine.referrals.ReferredPerson;
+import org.candour.web.cases.referral.FilledReferralForm;
 
 /**
- * A referral of two people who already have a case, with a sister, and a mother at a refuge. Each
- * typed detail has a unique word, so the same referral can be sent by every route in one
- * partnership.
+ * A referral of two people who already have a case, with a sister, and a mother at a refuge. It
+ * also names a half-sister, who has a case that names nobody else. Each typed detail has a unique
+ * word, so the same referral can be sent by every route in one partnership.
  */
 final class RoutedReferral {
 
@@ -37,13 +42,24 @@ final class RoutedReferral {
     WAITING,
     DECLINED,
     ACCEPTED,
-    ADDED
+    LED_ELSEWHERE,
+    /** Added to its subjects' case, whose family is left as it is. */
+    ADDED,
+    /** Added to its subjects' case, whose family gains its relatives. */
+    ADDED_WITH_RELATIVES,
+    /** Added to the half-sister's case, which gains its subjects. */
+    ADDED_WITH_SUBJECTS
   }
+
+  /** Relatives whom unrelated families seem to have in common. */
+  private static final List<Map<String, Value>> NAMESAKES =
+      List.of(named("Sarah Jones", "maternal-grandmother"), named("Not known", "father"));
 
   /** What was typed, by what it is. */
   final Map<String, String> details = new TreeMap<>();
 
   final String earlierCase;
+  final String halfSistersCase;
 
   /** The case that has the referral, if one does. */
   Optional<String> inCase = Optional.empty();
@@ -56,6 +72,7 @@ final class RoutedReferral {
   private final Random letters;
   private final TenantUser manager;
   private final String agency;
+  private final String halfSister;
 
   RoutedReferral(World world, ReviewType type, Random letters) {
     this.world = world;
@@ -63,11 +80,24 @@ final class RoutedReferral {
     this.letters = letters;
     manager = world.cast().manager();
     agency = new PublicReferralRules(world.framework()).agencies(type).get(0).id();
-    earlierCase = refer(aboutSubject());
+    earlierCase = refer(aboutSubjects());
+    halfSister = word() + " " + word();
+    halfSistersCase = refer(about(new Value.Text(halfSister), List.of()));
+  }
+
+  /** Opens a case about a stranger whose relatives have the names of some in every referral. */
+  String referNamesakes() {
+    return refer(about(new Value.Text(word() + " " + word()), NAMESAKES));
+  }
+
+  /** Returns the policy's type of review that another area leads, if it has one. */
+  static Optional<ReviewType> ledElsewhere(World world) {
+    return world.reviewTypes().stream().filter(ReviewType::isLedElsewhere).findFirst();
   }
 
   void send(Route route) {
-    ReferralCommand.Refer referral = inFull();
+    ReferralCommand.Refer referral =
+        FilledReferralForm.submit(world.framework(), inFull(), world.clock().instant());
     if (route == Route.SIGNED_IN) {
       inCase = Optional.of(refer(referral));
       return;
@@ -93,8 +123,48 @@ final class RoutedReferral {
       case ACCEPTED ->
           decide(manager, new PublicReferralCommand.AcceptReferral(reference, Optional.empty()));
       case ADDED -> decide(manager, new PublicReferralCommand.AddReferral(reference, earlierCase));
+      case LED_ELSEWHERE -> {
+        ReviewType elsewhere = ledElsewhere(world).orElseThrow();
+        Map<String, Value> answers =
+            world.answers().to(elsewhere.referral().questions(), "", new Facts(referral.facts()));
+        decide(
+            manager,
+            new PublicReferralCommand.AcceptAsLedElsewhere(reference, elsewhere.id(), answers));
+      }
+      case ADDED_WITH_RELATIVES ->
+          add(earlierCase, Map.of(0, Family.SUBJECT, 1, Family.relativeId(1)));
+      case ADDED_WITH_SUBJECTS -> add(halfSistersCase, Map.of(2, Family.SUBJECT));
       default -> {}
     }
+  }
+
+  /**
+   * Adds the referral to a case with all its people.
+   *
+   * @param existing the ids of those who are already in the case, by their place in the referral
+   */
+  private void add(String reference, Map<Integer, String> existing) {
+    List<PersonChoice> people = new ArrayList<>();
+    for (ReferredPerson person :
+        world
+            .casework()
+            .referralInbox()
+            .view(manager, receipt.orElseThrow())
+            .flatMap(view -> view.sent())
+            .orElseThrow()
+            .people()) {
+      Optional<String> member = Optional.ofNullable(existing.get(person.position()));
+      Place asReferred = person.facts().isPresent() ? Place.SUBJECT : Place.RELATIVE;
+      people.add(
+          new PersonChoice(
+              PersonChoice.idAt(person.position()),
+              member.isPresent() ? Place.EXISTING : asReferred,
+              member,
+              Optional.empty()));
+    }
+    decide(
+        manager,
+        new PublicReferralCommand.AddReferral(receipt.orElseThrow(), reference, people, List.of()));
   }
 
   private void decide(TenantUser by, PublicReferralCommand.OnReferral command) {
@@ -111,22 +181,32 @@ final class RoutedReferral {
     return reference;
   }
 
-  private ReferralCommand.Refer aboutSubject() {
+  private ReferralCommand.Refer aboutSubjects() {
+    ReferralCommand.Refer first = about(name("subject"), List.of());
+    return new ReferralCommand.Refer(
+        type.id(), agency, first.facts(), first.answers(), family(first.facts(), List.of()));
+  }
+
+  private ReferralCommand.Refer about(Value name, List<Map<String, Value>> relatives) {
     Answers same = new Answers(new Dice(new Random(1)), world.clock().today());
     Map<String, Value> facts = new HashMap<>(same.facts(world.framework(), type));
     Map<String, Value> answers =
         new HashMap<>(same.to(type.referral().questions(), "", new Facts(facts)));
     for (String fact : type.referral().facts()) {
       if (world.framework().meanings().of(fact) == Meaning.SUBJECT_NAME) {
-        facts.put(fact, name("subject"));
-        answers.replace(fact, name("subject"));
+        facts.put(fact, name);
+        answers.replace(fact, name);
+      } else if (world.framework().meanings().of(fact) == Meaning.SUBJECT_OTHER_NAMES) {
+        facts.replace(fact, name);
+        answers.replace(fact, name);
       }
     }
-    return new ReferralCommand.Refer(type.id(), agency, facts, answers, family(facts, List.of()));
+    return new ReferralCommand.Refer(
+        type.id(), agency, facts, answers, ReferralCommand.ReferredFamily.of(Map.of(), relatives));
   }
 
   private ReferralCommand.Refer inFull() {
-    ReferralCommand.Refer referral = aboutSubject();
+    ReferralCommand.Refer referral = aboutSubjects();
     Map<String, Value> answers = new HashMap<>(referral.answers());
     answers.put(Referrer.NAME, name("referrer"));
     answers.put(Referrer.EMAIL, new Value.Text(word() + "@example.org"));
@@ -140,7 +220,10 @@ final class RoutedReferral {
             question ->
                 answers.put(question.field().id(), name("answer " + question.field().id())));
     List<Map<String, Value>> relatives =
-        List.of(relative("sister", false), relative("mother", true));
+        new ArrayList<>(
+            List.of(
+                named(halfSister, "sister"), relative("sister", false), relative("mother", true)));
+    relatives.addAll(NAMESAKES);
     return new ReferralCommand.Refer(
         type.id(), agency, referral.facts(), answers, family(referral.facts(), relatives));
   }
@@ -155,6 +238,14 @@ final class RoutedReferral {
     List<Map<String, Value>> people = new ArrayList<>(relatives);
     people.add(0, Map.of(FamilyFields.NAME, name("other subject")));
     return Optional.of(new ReferralCommand.ReferredFamily(Map.of(), people, Map.of(0, own)));
+  }
+
+  private static Map<String, Value> named(String name, String relationship) {
+    return Map.of(
+        FamilyFields.NAME,
+        new Value.Text(name),
+        FamilyFields.RELATIONSHIP,
+        new Value.Choice(relationship));
   }
 
   private Map<String, Value> relative(String relationship, boolean unsafe) {

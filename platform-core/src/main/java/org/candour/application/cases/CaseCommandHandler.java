@@ -23,6 +23,8 @@ import org.candour.application.common.disclosure.DisclosureGate;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.ReferralEvents;
+import org.candour.application.common.referral.ReferralMatcher;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
@@ -32,6 +34,7 @@ import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.matters.MatterRepository;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -47,6 +50,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
@@ -140,8 +144,21 @@ public record CaseCommandHandler(CommandContext context) {
               .orElseGet(() -> derived(row.id(), all));
     }
     writer.updateCase(row.id(), head, derived);
-    CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived));
-    return new UpdatedCase(row, all, derived.assessment(), head);
+    CaseUpdate update = new CaseUpdate(row.id(), all, entries, before, derived);
+    CaseListeners.publish(context, update);
+    return conflictCarrier().afterChange(row, update)
+        ? reloaded(row)
+        : new UpdatedCase(row, all, derived.assessment(), head);
+  }
+
+  private ConflictCarrier conflictCarrier() {
+    return new ConflictCarrier(ReferralSource.of(context.request()));
+  }
+
+  private UpdatedCase reloaded(CaseRow row) {
+    LoadedCase loaded = context.data().cases().load(row.id(), context.now());
+    return new UpdatedCase(
+        row, loaded.journal().entries(), loaded.assessment(), loaded.journal().head());
   }
 
   List<JournalEntry> withProtections(List<JournalEntry> journal, List<JournalEntry> added) {
@@ -200,10 +217,11 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private UpdatedCase create(
-      String id, List<JournalEntry> first, DerivedCase opened, CaseListener listener) {
-    List<JournalEntry> accepted = new ArrayList<>(first);
-    accepted.addAll(new InheritedConflicts(context).after(opened));
-    DerivedCase derived = accepted.size() == first.size() ? opened : derived(id, accepted);
+      String id, List<JournalEntry> accepted, DerivedCase derived, CaseListener listener) {
+    ConflictCarrier conflicts = conflictCarrier();
+    CasePeople people =
+        ReferralMatcher.people(CaseSubject.of(derived.assessment().facts()), derived.caseFile());
+    List<ConflictCarrier.Conflict> inherited = conflicts.inheritedBy(people);
     Optional<MatterType> matter =
         derived.assessment().matter().flatMap(review -> review.type().matter());
     JournalWriter writer = context.writer();
@@ -222,7 +240,9 @@ public record CaseCommandHandler(CommandContext context) {
     if (matter.isPresent()) {
       context.tx().repository(MatterRepository.class).mark(context.partnership(), id);
     }
-    return new UpdatedCase(row, all, after.assessment(), head);
+    return conflicts.afterOpening(id, people, inherited)
+        ? reloaded(row)
+        : new UpdatedCase(row, all, after.assessment(), head);
   }
 
   private String allocateReference(MatterType type) {

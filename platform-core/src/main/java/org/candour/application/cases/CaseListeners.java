@@ -20,7 +20,6 @@ final class CaseListeners {
           new ScrutinyReportCheck(),
           new ConfirmationProjector(),
           new LearningProjector(),
-          new ReferralMatchProjector(),
           CaseListeners::enqueueMail,
           (context, update) ->
               ReturnNotifier.enqueue(

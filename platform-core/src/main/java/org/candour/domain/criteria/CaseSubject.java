@@ -2,6 +2,7 @@ package org.candour.domain.criteria;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import org.candour.domain.rule.Plural;
  */
 public record CaseSubject(List<String> names, Optional<String> born, List<CaseSubject> others) {
   private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}]+");
+  private static final Pattern WHOLE_DATE = Pattern.compile("^\\d{1,2} ");
 
   /** The maximum total length of the names stored for lists, in characters. */
   private static final int MAX_NAMES_LENGTH = 1_900;
@@ -221,7 +223,7 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     if (name.size() > other.size()) {
       return mayBeSamePerson(other, name, sameBirth);
     }
-    return !name.isEmpty()
+    return !name.stream().allMatch(Placeholders::isPlaceholder)
         && (String.join("", name).equals(String.join("", other))
             || (name.size() > 1 && other.containsAll(name))
             || (sameBirth && name.stream().allMatch(part -> hasNearMatch(other, part))));
@@ -235,14 +237,49 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
                     && SearchNormaliser.matchesFuzzily(word, List.of(part)));
   }
 
-  /** Like {@link #mayBeSamePerson}, but needs a full name with no wrong letter. */
-  public boolean hasSameFullName(CaseSubject other) {
-    return mayBeSamePerson(other) && fullNames().mayBeSamePerson(other.fullNames());
+  /**
+   * Like {@link #mayBeSamePerson}, but sure enough to close a record to someone. The names must
+   * have a word in common, and be full names unless both people were born on the same day. A year
+   * or month of birth agrees with any day in it.
+   */
+  public boolean isSamePerson(CaseSubject other) {
+    boolean sameDay = wasBornOnSameDay(other);
+    if (born.isPresent()
+        && other.born.isPresent()
+        && !isWithin(born.get(), other.born.get())
+        && !isWithin(other.born.get(), born.get())) {
+      return false;
+    }
+    for (List<String> name : identifyingNames()) {
+      for (List<String> otherName : other.identifyingNames()) {
+        if (!Collections.disjoint(name, otherName)
+            && (sameDay || (name.size() > 1 && otherName.size() > 1))
+            && mayBeSamePerson(name, otherName, sameDay)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
-  private CaseSubject fullNames() {
-    return new CaseSubject(
-        names.stream().filter(name -> SearchNormaliser.terms(name).size() > 1).toList(),
-        Optional.empty());
+  /** Whether both dates of birth are known to the day, and are equal. */
+  public boolean wasBornOnSameDay(CaseSubject other) {
+    return born.equals(other.born) && born.filter(WHOLE_DATE.asPredicate()).isPresent();
+  }
+
+  /** Whether a date such as "4 March 2019" is, or falls in, one such as "March 2019". */
+  private static boolean isWithin(String date, String period) {
+    return (" " + date).endsWith(" " + period);
+  }
+
+  /** Returns the normalised words of each name, without {@link Placeholders}. */
+  public List<List<String>> identifyingNames() {
+    return names.stream()
+        .map(
+            name ->
+                SearchNormaliser.terms(name).stream()
+                    .filter(word -> !Placeholders.isPlaceholder(word))
+                    .toList())
+        .toList();
   }
 }

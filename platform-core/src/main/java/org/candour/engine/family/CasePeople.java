@@ -1,20 +1,31 @@
 package org.candour.engine.family;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.JournalEntry;
 
 /** The people in a case or referral, for telling whether two concern the same person or family. */
 public record CasePeople(List<CaseSubject> subjects, List<CaseSubject> relatives) {
-  public static CasePeople of(Facts facts, List<JournalEntry> journal) {
-    return new CasePeople(
-        CaseSubject.of(facts).everyone(),
-        Family.of(journal, Instant.MAX).nonSubjects().stream()
-            .map(FamilyMember::identity)
-            .toList());
+  /**
+   * Collects the people in a record.
+   *
+   * @param referred the people in its further referrals, whether or not they joined the family
+   */
+  public static CasePeople of(
+      CaseSubject about, List<JournalEntry> journal, List<Family> referred) {
+    List<CaseSubject> subjects = new ArrayList<>(about.everyone());
+    List<CaseSubject> relatives = new ArrayList<>();
+    Family.of(journal, Instant.MAX)
+        .nonSubjects()
+        .forEach(member -> relatives.add(member.identity()));
+    for (Family family : referred) {
+      family.subjects().forEach(member -> subjects.add(member.identity()));
+      family.nonSubjects().forEach(member -> relatives.add(member.identity()));
+    }
+    return new CasePeople(List.copyOf(subjects), List.copyOf(relatives));
   }
 
   public Stream<CaseSubject> everyone() {
@@ -40,9 +51,23 @@ public record CasePeople(List<CaseSubject> subjects, List<CaseSubject> relatives
         .toList();
   }
 
+  /**
+   * Whether a conflict of interest in one record applies to the other: a subject of either appears
+   * in the other, or a relative is in both with a date of birth. Unrelated families often have
+   * relatives of the same name.
+   */
   public boolean overlaps(CasePeople other) {
-    return other.subjects.stream().anyMatch(this::hasSubject)
-        || distinctive().stream()
-            .anyMatch(person -> other.everyone().anyMatch(person::mayBeSamePerson));
+    return hasSubjectOf(other)
+        || other.hasSubjectOf(this)
+        || relatives.stream()
+            .anyMatch(
+                relative ->
+                    other.relatives.stream()
+                        .filter(relative::wasBornOnSameDay)
+                        .anyMatch(relative::isSamePerson));
+  }
+
+  private boolean hasSubjectOf(CasePeople other) {
+    return other.subjects.stream().anyMatch(subject -> everyone().anyMatch(subject::isSamePerson));
   }
 }

@@ -27,7 +27,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   @Override
   public List<CaseRow> possiblyUnprotected(PartnershipId partnership) {
     return sql.query(
-        "select * from review_case where partnership = ? and not (protections_tag <=> tag) order by id",
+        "select * from review_case where partnership = ? and not (conflicts_tag <=> tag) order by id",
         SqlCaseRepository::row,
         List.of(partnership.value()));
   }
@@ -35,7 +35,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   @Override
   public void markProtected(PartnershipId partnership, CaseRow row) {
     sql.update(
-        "update review_case set protections_tag = ? where partnership = ? and id = ?",
+        "update review_case set conflicts_tag = ? where partnership = ? and id = ?",
         row.tag().array(),
         partnership.value(),
         row.id());

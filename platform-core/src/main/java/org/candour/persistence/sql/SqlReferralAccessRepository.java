@@ -36,6 +36,16 @@ public record SqlReferralAccessRepository(Sql sql) implements ReferralAccessRepo
         List.of(partnership.value(), state.name(), partnership.value(), state.name()));
   }
 
+  @Override
+  public List<Exclusion> ownConflicts(PartnershipId partnership) {
+    return sql.query(
+        "select c.referral, c.person, null from referral_conflict c straight_join"
+            + " public_referral r on c.partnership = r.partnership and c.referral = r.reference"
+            + " where c.partnership = ? and r.state in ('WAITING', 'DECLINED')",
+        SqlReferralAccessRepository::exclusion,
+        List.of(partnership.value()));
+  }
+
   private static Exclusion exclusion(ResultSet row) throws SQLException {
     return new Exclusion(
         row.getString(1), new PersonId(row.getString(2)), Optional.ofNullable(row.getString(3)));

@@ -366,12 +366,11 @@ class FurtherReferralTest {
         .allMatch(id -> warned.hides(id, Long.MAX_VALUE));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void loses_a_subject_who_is_erased(boolean upgrading) {
+  @Test
+  void loses_a_subject_who_is_erased_even_from_a_note() {
     AddReferralForm form = form(fromPolice("Nia fell.", false));
     done(desk.execute("mo", form.command(choices(form))));
-    add(fromPolice("Nia fell again.", false), upgrading);
+    add(fromPolice("Nia fell again.", false), true);
 
     done(
         desk.casework

@@ -5,15 +5,18 @@ import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInbox.Filter;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
@@ -21,14 +24,18 @@ import org.candour.application.common.command.PublicReferralCommand.DeclineRefer
 import org.candour.application.common.command.PublicReferralCommand.EraseReferral;
 import org.candour.application.common.command.PublicReferralCommand.HoldReferral;
 import org.candour.application.common.command.PublicReferralCommand.RecordReferralConflict;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.retention.RetentionView;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.family.FamilyFields;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -39,11 +46,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
-@DisplayName("A referral that no case has yet")
+@DisplayName("Access to a referral, and to the cases of its family")
 class ReferralAccessTest {
   private static final PersonId SAM = new PersonId("sam");
+  private static final PersonId MO = new PersonId("mo");
   private static InstallationFixture installation;
   private final ReferralDesk desk = new ReferralDesk(installation);
+  private final List<RenderedMail> mail = new ArrayList<>();
 
   @BeforeAll
   static void start() throws Exception {
@@ -102,24 +111,6 @@ class ReferralAccessTest {
   }
 
   @Test
-  void is_closed_to_the_uncle_in_a_matching_case_and_so_is_the_case_that_it_opens() {
-    onCase(desk.accept(desk.sent("A fall.")), new AccessCommand.DeclareConflict(SAM, "Her uncle."));
-    String referral = desk.sent("A scald.");
-    assertClosedToSam(referral);
-    desk.waitDays(1);
-    assertThat(desk.mail()).extracting(RenderedMail::address).doesNotContain("sam@example.org");
-    assertThat(desk.casework.cases().view(desk.user("sam"), desk.accept(referral).reference()))
-        .isEmpty();
-
-    done(
-        desk.send(
-            desk.answers("A cut.")
-                .with("fact-child-name", "Una Birch")
-                .with("relative-1-name", "Vic Birch")));
-    assertThat(desk.tasks("sam").toDecide()).hasSize(1);
-  }
-
-  @Test
   void follows_a_later_conflict_until_it_ends_although_the_name_is_erased() {
     CaseView view = desk.accept(desk.sent("A fall."));
     String referral =
@@ -157,6 +148,17 @@ class ReferralAccessTest {
     assertClosedToSam(referral);
     assertThat(held("sam")).isEmpty();
     assertThat(held("mo")).containsExactly("Referral " + referral);
+    assertThat(Stream.of("mo", "sam", "eve"))
+        .filteredOn(
+            person ->
+                desk.casework
+                    .auditTrail()
+                    .ofPartnership(desk.user(person))
+                    .orElseThrow()
+                    .entries()
+                    .toString()
+                    .contains("An inquest."))
+        .containsExactly("mo");
 
     String reference = desk.accept(referral).reference();
     assertThat(held("mo")).containsExactly("Case " + reference);
@@ -206,27 +208,123 @@ class ReferralAccessTest {
   }
 
   @Test
-  void from_a_signed_in_user_opens_a_case_with_the_conflicts_of_the_same_child() {
-    onCase(desk.accept(desk.sent("A fall.")), new AccessCommand.DeclareConflict(SAM, "Her uncle."));
-    FormData answers =
-        desk.answers("A scald.").with("agency", "council").with("relative-1-name", "Vic Birch");
-    CaseView same = refer(answers);
-    CaseView namesake =
-        refer(
-            answers.with("fact-born", LocalDate.of(2015, 1, 1)).with("relative-1-name", "Una Elm"));
-
-    assertThat(same.history()).noneMatch(entry -> entry.event() instanceof AccessEvent);
-    assertThat(desk.casework.cases().view(desk.user("sam"), same.reference())).isEmpty();
-    assertThat(desk.casework.cases().view(desk.user("sam"), namesake.reference())).isPresent();
-    onCase(same, new AccessCommand.EndConflict(SAM, "Another child."));
-    assertThat(desk.casework.cases().view(desk.user("sam"), same.reference())).isPresent();
+  void shares_its_own_conflict_with_earlier_and_later_records_of_the_family() {
+    CaseView earlier = refer("dee", child("Oli Alder"));
+    String first = desk.sent("A fall.");
+    String second = desk.sent("A scald.");
+    done(conflict("mo", second, "sam"));
+    desk.sent("A cut.");
+    assertClosedToSam(first);
+    assertThat(List.of(earlier, refer("dee", child("Nia Alder")))).noneMatch(this::isOpenToSam);
   }
 
-  private CaseView refer(FormData answers) {
-    Caller director = desk.casework.partnerships().caller(desk.user("dee")).orElseThrow();
+  @Test
+  void a_carried_conflict_is_the_services_and_stays_ended() {
+    desk.onPeople(new PersonCommand.NamePerson(MO, "Mo", Optional.of("mo@example.org")));
+    CaseView earlier = refer("mo", child("Nia Alder"));
+    CaseView stranger = refer("sam", child("Una Birch"));
+    CaseView later = refer("dee", child("Nia Alder"));
+    onCase(later, new AccessCommand.DeclareConflict(SAM, "Her uncle."));
+
+    assertThat(isOpenToSam(earlier)).isFalse();
+    assertThat(
+            desk.casework
+                .access()
+                .view(desk.user("mo"), earlier.reference())
+                .orElseThrow()
+                .excluded())
+        .singleElement()
+        .asString()
+        .contains("Carried over")
+        .doesNotContain("uncle", later.reference());
+    assertThat(
+            desk.casework
+                .cases()
+                .view(desk.user("mo"), earlier.reference())
+                .orElseThrow()
+                .history())
+        .filteredOn(entry -> entry.event() instanceof AccessEvent)
+        .map(entry -> entry.metadata().by())
+        .containsExactly(Actor.SERVICE);
+    assertThat(mailTo("mo")).contains("Check a conflict of interest (" + earlier.reference());
+
+    onCase(earlier, new AccessCommand.EndConflict(SAM, "Another child."));
+    addRelative(earlier, "Vic Alder");
+    CaseView sams = refer("sam", child("Nia Alder"));
+    desk.casework.partnerships().backfillProtections(desk.partnership);
+    assertThat(List.of(earlier, stranger, sams)).allMatch(this::isOpenToSam);
+    assertThat(mailTo("mo")).contains("The person who entered case " + sams.reference());
+
+    addRelative(stranger, "Nia Alder");
+    assertThat(isOpenToSam(stranger)).isFalse();
+  }
+
+  @Test
+  void a_conflict_that_an_earlier_release_stored_is_carried_over() {
+    CaseView earlier = refer("dee", child("Nia Alder"));
+    String id = refer("dee", child("Nia Alder")).id();
+    desk.storeInCase(id, new AccessEvent.ConflictDeclared(SAM, Map.of()));
+    assertThat(isOpenToSam(earlier)).isTrue();
+    desk.casework.partnerships().backfillProtections(desk.partnership);
+    assertThat(isOpenToSam(earlier)).isFalse();
+  }
+
+  @Test
+  void a_case_that_closes_to_the_whole_business_unit_is_not_left_unseen() {
+    desk.onPeople(
+        new PersonCommand.NamePerson(new PersonId("eve"), "Eve", Optional.of("eve@example.org")));
+    onCase(refer("dee", child("Nia Alder")), new AccessCommand.DeclareConflict(SAM, "Her uncle."));
+    onCase(refer("dee", child("Oli Alder")), new AccessCommand.DeclareConflict(MO, "His aunt."));
+    CaseView both = refer("dee", desk.answers("A fall.").with("agency", "council"));
+
+    assertThat(isOpenToSam(both)).isFalse();
+    assertThat(desk.casework.cases().view(desk.user("mo"), both.reference())).isEmpty();
+    assertThat(mailTo("eve")).contains("No one in the business unit", both.reference());
+    assertThat(mailTo("sam"))
+        .contains("No one in the business unit")
+        .doesNotContain(both.reference());
+    assertThat(
+            desk.casework
+                .home()
+                .tasks(desk.user("mo"), ListRows.WorkFilter.Due.ALL, 1, false)
+                .toString())
+        .contains("Add a person to the business unit");
+  }
+
+  private String mailTo(String person) {
+    desk.waitDays(1);
+    mail.addAll(desk.mail());
+    return mail.stream()
+        .filter(sent -> sent.person().value().equals(person))
+        .map(RenderedMail::items)
+        .toList()
+        .toString();
+  }
+
+  private boolean isOpenToSam(CaseView view) {
+    return desk.casework.cases().view(desk.user("sam"), view.reference()).isPresent();
+  }
+
+  private void addRelative(CaseView view, String name) {
+    var add = new FamilyCommand.AddRelative(Map.of(FamilyFields.NAME, new Value.Text(name)));
+    done(
+        desk.casework
+            .cases()
+            .execute(desk.user("mo"), view.reference(), add, CommandOptions.now()));
+  }
+
+  private static FormData child(String name) {
+    return FormData.empty()
+        .with("agency", "council")
+        .with("fact-child-name", name)
+        .with("answer-what-happened", "A fall.");
+  }
+
+  private CaseView refer(String person, FormData answers) {
+    Caller caller = desk.casework.partnerships().caller(desk.user(person)).orElseThrow();
     ReferralForm form =
-        ReferralForm.of(director.framework().pathway("appraisal").orElseThrow(), director, answers);
-    return done(desk.casework.cases().refer(director.user(), form.command(), CommandOptions.now()));
+        ReferralForm.of(caller.framework().pathway("appraisal").orElseThrow(), caller, answers);
+    return done(desk.casework.cases().refer(caller.user(), form.command(), CommandOptions.now()));
   }
 
   @Test

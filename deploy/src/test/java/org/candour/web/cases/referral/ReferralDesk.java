@@ -42,6 +42,7 @@ import org.candour.application.common.crypto.Secret;
 import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.files.FileRepository;
@@ -57,6 +58,8 @@ import org.candour.application.reviews.publication.PublicationService;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
@@ -301,6 +304,21 @@ final class ReferralDesk {
                         partnership, tx, new ReferenceDataCache(InstallationFixture.TEXTS), now),
                     now)
                 .tasksOf(new PersonId(person)));
+  }
+
+  /** Stores an entry as an earlier release would have, without anything that now follows it. */
+  void storeInCase(String caseId, JournalEvent event) {
+    store.inTransactionWithRetry(
+        tx -> {
+          var data =
+              new PartnershipData(
+                  partnership, tx, new ReferenceDataCache(InstallationFixture.TEXTS), now);
+          var entries = new ServiceEntries(partnership, tx, data, now);
+          JournalSubject subject = JournalSubject.ofCase(caseId);
+          entries.append(subject, caseId, data.journal(subject, caseId), List.of(event));
+          entries.reproject(caseId, data.journal(subject, caseId));
+          return true;
+        });
   }
 
   /** Returns the files that nothing refers to. */

@@ -15,6 +15,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
@@ -29,6 +30,7 @@ import org.candour.engine.access.AccessDecision;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 
 /** Appends access-related entries to a case journal and builds the view of who has access. */
 record AccessCommandHandler(CaseCommandHandler cases) {
@@ -137,7 +139,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
             agencies,
             managesAccess ? readers(opened, record) : List.of(),
             answers ? waiting(record) : List.of(),
-            managesAccess ? excluded(record) : List.of(),
+            managesAccess ? excluded(opened, record) : List.of(),
             managesAccess ? new TreeMap<>(context().data().names()) : Map.of(),
             answers,
             Engine.jointAccessBody(opened.caseFile(), opened.assessment(), person)
@@ -160,7 +162,8 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   }
 
   /** A blind audit is listed only once its author can no longer end it themselves. */
-  private List<AccessView.Excluded> excluded(AccessRecord record) {
+  private List<AccessView.Excluded> excluded(
+      RequestContext.OpenedCase opened, AccessRecord record) {
     Authority today =
         Authority.at(context().now(), context().data().history(), context().data().appointments());
     return record.excluded().entrySet().stream()
@@ -171,8 +174,29 @@ record AccessCommandHandler(CaseCommandHandler cases) {
         .map(
             entry ->
                 new AccessView.Excluded(
-                    entry.getKey().value(), name(entry.getKey()), entry.getValue()))
+                    entry.getKey().value(),
+                    name(entry.getKey()),
+                    entry.getValue(),
+                    serviceNote(opened, entry.getKey())))
         .toList();
+  }
+
+  /** A reason that a person typed is private, but the service's own says nothing of anyone. */
+  private static Optional<String> serviceNote(RequestContext.OpenedCase opened, PersonId person) {
+    return opened
+        .caseFile()
+        .journal()
+        .active()
+        .filter(
+            known ->
+                known.event() instanceof AccessEvent.ConflictDeclared declared
+                    && declared.person().equals(person))
+        .reduce((earlier, later) -> later)
+        .map(KnownEntry::entry)
+        .filter(entry -> entry.metadata().by().equals(Actor.SERVICE))
+        .map(entry -> entry.event().answers().get(AccessRecord.REASON))
+        .filter(reason -> reason.open() instanceof Value.Text)
+        .map(Value::displayText);
   }
 
   private List<AccessView.Reader> readers(RequestContext.OpenedCase opened, AccessRecord record) {

@@ -133,6 +133,10 @@ public record AccessView(
   public record Waiting(
       String person, String name, String capacity, Optional<String> reason, EventTime asked) {}
 
-  /** A person who is denied access. */
-  public record Excluded(String person, String name, EventTime since) {}
+  /**
+   * A person who is denied access.
+   *
+   * @param note why the service recorded it; empty if a person did
+   */
+  public record Excluded(String person, String name, EventTime since, Optional<String> note) {}
 }

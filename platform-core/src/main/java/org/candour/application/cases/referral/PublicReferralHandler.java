@@ -4,9 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
+import org.candour.application.cases.ConflictCarrier;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.referral.ReferralAccess;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -24,6 +28,7 @@ import org.candour.domain.journal.PublicReferralEvent.Handling;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.Engine;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.validation.Proposal;
 
 /**
@@ -128,9 +133,34 @@ final class PublicReferralHandler {
     } else {
       caseId = transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
     }
-    new ProtectionTransfer(context, view.item().row()).to(caseId);
+    PublicReferralRow row = view.item().row();
+    if (row.held()) {
+      moveHold(reference, caseId);
+    }
+    conflictCarrier().afterAcceptance(ReferralAccess.of(context.request()).exclusions(row), caseId);
     referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));
     emailOutcome(reference);
+  }
+
+  private void moveHold(String reference, String caseId) {
+    PartnershipData.StoredJournal ofCase =
+        context.data().cases().load(caseId, context.now()).journal();
+    if (RetentionStatus.hold(ofCase.entries()).isEmpty()) {
+      Value reason = new Value.Text("Carried over from referral " + reference + ".");
+      new CaseCommandHandler(new CommandContext(context.request(), context.options().forFollowUp()))
+          .append(
+              context.tx().cases().byId(context.partnership(), caseId).orElseThrow(),
+              ofCase,
+              List.of(
+                  new RetentionEvent.HoldPlaced(
+                      Optional.empty(), Optional.empty(), Map.of(RetentionEvent.REASON, reason))));
+    }
+    context.tx().cases().updateRetention(context.partnership(), caseId, true, false);
+    referrals.hold(context.partnership(), reference, false);
+  }
+
+  private ConflictCarrier conflictCarrier() {
+    return new ConflictCarrier(ReferralSource.of(context.request()));
   }
 
   private PublicReferralRow.Decided decided(Optional<String> caseId) {
@@ -188,6 +218,9 @@ final class PublicReferralHandler {
         .repository(ReferralAccessRepository.class)
         .setConflict(
             context.partnership(), row.reference(), command.person(), command.conflicted());
+    if (command.conflicted()) {
+      conflictCarrier().afterDeclaration(row.reference(), command.person());
+    }
     new PublicReferralNotifier(MailEnqueuer.of(context.request())).accessChanged();
   }
 

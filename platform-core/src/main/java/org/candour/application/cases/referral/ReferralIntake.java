@@ -9,11 +9,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cases.ConflictCarrier;
 import org.candour.application.cases.ReferrerEmailCheck;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.referral.ReferralCodec;
 import org.candour.application.common.referral.ReferralEvents;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.RateLimitRepository;
@@ -169,6 +171,8 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
         new PublicReferralRepository.Content(answers, files, ""),
         fingerprint,
         email);
+    new ConflictCarrier(new ReferralSource(partnership, tx, data, now))
+        .afterArrival(row.reference());
     new PublicReferralNotifier(new MailEnqueuer(partnership, tx, data, now))
         .received(row.reference(), businessUnitMember());
     new ReferralLimitNotifier(new MailEnqueuer(partnership, tx, data, now))

@@ -61,7 +61,9 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
   /** The kind of a case in which no review has started. */
   public static final String NO_REVIEW = "none";
 
-  private static final String OPEN = "open";
+  /** The status of a live case, and the state of a deadline that is still to be met. */
+  public static final String OPEN = "open";
+
   private static final int TAG_LENGTH = 8;
 
   /** Appends the entries and returns the new head of the hash chain. */

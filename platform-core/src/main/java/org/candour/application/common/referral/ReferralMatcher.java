@@ -3,15 +3,19 @@ package org.candour.application.common.referral;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.application.common.projection.DerivedCase;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.CasePeople;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.CaseReferrals;
 
 /**
- * Records which referrals have someone in common with a case that is closed to somebody. A match is
- * never removed, so erasing or correcting a name opens nothing.
+ * Records which referrals {@link CasePeople#overlaps overlap} a case that is closed to somebody. A
+ * match is never removed, so erasing or correcting a name opens nothing.
  */
 public record ReferralMatcher(ReferralSource in) {
 
@@ -57,8 +61,10 @@ public record ReferralMatcher(ReferralSource in) {
   private void match(List<UnacceptedReferral> referrals, List<String> caseIds) {
     if (!referrals.isEmpty()) {
       Map<String, CasePeople> referred = people(referrals);
-      caseIds.forEach(
-          id -> store(id, people(in.data().cases().load(id, in.now()).derived()), referred));
+      for (String id : caseIds) {
+        LoadedCase loaded = in.data().cases().load(id, in.now());
+        store(id, people(CaseSubject.of(loaded.assessment().facts()), loaded.caseFile()), referred);
+      }
     }
   }
 
@@ -73,8 +79,16 @@ public record ReferralMatcher(ReferralSource in) {
                 .toList());
   }
 
-  public static CasePeople people(DerivedCase derived) {
-    return CasePeople.of(derived.assessment().facts(), derived.caseFile().journal());
+  /** Returns the people in a case, by whom it is matched with referrals and other cases. */
+  public static CasePeople people(CaseSubject about, CaseFile caseFile) {
+    return CasePeople.of(
+        about,
+        caseFile.journal(),
+        new CaseReferrals(caseFile.journal(), caseFile.frameworks().versions())
+            .all().stream()
+                .filter(referral -> !referral.openedReview())
+                .map(CaseReferral::family)
+                .toList());
   }
 
   private static Map<String, CasePeople> people(List<UnacceptedReferral> referrals) {

@@ -16,7 +16,7 @@ public record ReferralSource(
   }
 
   /** Returns the partnership's own journal, which records what was done with each referral. */
-  PartnershipData.StoredJournal journal() {
+  public PartnershipData.StoredJournal journal() {
     return data.journal(
         JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership));
   }

@@ -10,6 +10,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
@@ -39,7 +40,7 @@ public record UnacceptedReferral(
     return all(ReferralSource.of(request));
   }
 
-  static List<UnacceptedReferral> all(ReferralSource in) {
+  public static List<UnacceptedReferral> all(ReferralSource in) {
     PublicReferralRepository referrals = in.tx().repository(PublicReferralRepository.class);
     return Stream.of(PublicReferralRow.State.WAITING, PublicReferralRow.State.DECLINED)
         .flatMap(state -> referrals.inState(in.partnership(), state).stream())
@@ -52,7 +53,7 @@ public record UnacceptedReferral(
     return of(ReferralSource.of(request), row);
   }
 
-  static Optional<UnacceptedReferral> of(ReferralSource in, PublicReferralRow row) {
+  public static Optional<UnacceptedReferral> of(ReferralSource in, PublicReferralRow row) {
     return in.tx()
         .repository(PublicReferralRepository.class)
         .content(in.partnership(), row.reference())
@@ -79,7 +80,7 @@ public record UnacceptedReferral(
   }
 
   public CasePeople people() {
-    return CasePeople.of(facts(), caseFile.journal());
+    return CasePeople.of(CaseSubject.of(facts()), caseFile.journal(), List.of());
   }
 
   private Facts facts() {

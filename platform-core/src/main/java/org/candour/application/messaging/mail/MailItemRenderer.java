@@ -72,6 +72,14 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               CASE,
               mail -> ReturnNotifier.render(mail.row(), mail.reference(), mail.loaded())),
           about(
+              ConflictNotifier::isInCase,
+              CASE,
+              mail -> Optional.of(ConflictNotifier.render(mail.row().about(), mail.reference()))),
+          about(
+              ConflictNotifier::asksForColleague,
+              NO_CASE,
+              mail -> Optional.of(ConflictNotifier.renderRequestForColleague())),
+          about(
               ReviewerNotifier::handles,
               CASE,
               mail -> ReviewerNotifier.render(mail.row(), mail.reference(), mail.loaded())),

@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.ConflictCarrier;
 import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ProtectionRecorder;
@@ -18,10 +20,12 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.CaseFile;
 
 /**
- * Records the protections of cases that an earlier release wrote, in batches of one transaction
- * each. A case is read again only after it changes, because that release may have been restarted.
+ * Records the protections of cases that an earlier release wrote, and carries over their conflicts
+ * of interest, in batches of one transaction each. A case is read again only after it changes,
+ * because that release may have been restarted.
  */
 record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
@@ -49,17 +53,20 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
       return 0; // it is read-only, and an erasure records them first
     }
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
+    ConflictCarrier conflicts = new ConflictCarrier(new ReferralSource(partnership, tx, data, now));
     List<StoredCase> cases = data.cases().inBatches(rows);
     for (int i = 0; i < rows.size(); i++) {
       CaseRow row = rows.get(i);
+      CaseFile caseFile = cases.get(i).caseFile();
       Optional<JournalEvent> missing =
-          new ProtectionRecorder(tx, data).unrecorded(cases.get(i).caseFile().journal());
+          new ProtectionRecorder(tx, data).unrecorded(caseFile.journal());
       // A command that has just changed the case has also recorded its protections.
       if (missing.isPresent() && tx.cases().lock(partnership, row)) {
         JournalSubject subject = JournalSubject.ofCase(row.id());
         entries.append(subject, row.id(), data.journal(subject, row.id()), List.of(missing.get()));
         entries.refresh(List.of(row));
       }
+      conflicts.backfill(row, caseFile);
     }
     rows.forEach(row -> tx.repository(DisclosureRepository.class).markProtected(partnership, row));
     return rows.size();

@@ -1,6 +1,7 @@
 package org.candour.application.work.home;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.common.disclosure.ReferredTextService;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.referral.ReferralCodec;
 import org.candour.application.common.request.RequestContext;
@@ -23,13 +25,16 @@ import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Authority;
 
 /** Finds what other people have sent the caller to decide, confirm or change. */
 record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> withRows) {
   Stream<ListedTask> all() {
     return Stream.of(
             from(HomeList.PUBLIC_REFERRALS, this::referrals),
+            from(HomeList.EXCLUSIONS, this::unmanagedCases),
             from(HomeList.ACCESS_REQUESTS, this::accessRequests),
             from(HomeList.DISCLOSURE_TASKS, this::texts),
             from(HomeList.MINUTES, this::minutes),
@@ -59,15 +64,38 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
               Timing.WAITING));
     }
     if (waiting.needsColleague()) {
-      tasks.add(
-          new ListedTask(
-              Kind.PEOPLE,
-              "Add a person to the business unit",
-              "A referral is waiting that no one can open",
-              "/people",
-              Timing.WAITING));
+      tasks.add(addColleague("A referral is waiting that no one can open"));
     }
     return tasks.stream();
+  }
+
+  /** Conflicts that are carried over can close a case to the whole business unit. */
+  private Stream<ListedTask> unmanagedCases() {
+    if (!request.caller().inBusinessUnit()) {
+      return Stream.empty();
+    }
+    Set<String> closed = new HashSet<>(closedTo(request.person()));
+    for (PersonId member :
+        Authority.at(request.now(), request.data().history(), request.data().appointments())
+            .businessUnitMembers()) {
+      if (!closed.isEmpty() && !member.equals(request.person())) {
+        closed.retainAll(closedTo(member));
+      }
+    }
+    return !closed.isEmpty()
+            && request.tx().cases().byIds(request.partnership(), closed).stream()
+                .anyMatch(row -> row.status().equals(JournalWriter.OPEN))
+        ? Stream.of(addColleague("No one in it can open a live case"))
+        : Stream.empty();
+  }
+
+  private List<String> closedTo(PersonId person) {
+    return request.tx().parties().casesExcluding(request.partnership(), person);
+  }
+
+  private static ListedTask addColleague(String reason) {
+    return new ListedTask(
+        Kind.PEOPLE, "Add a person to the business unit", reason, "/people", Timing.WAITING);
   }
 
   private ListedTask toDecide(List<ReferralAccessRepository.Waiting> waiting) {

@@ -45,7 +45,7 @@ public record AccessPage(
       String lastDayField) {}
 
   /** A person excluded from the case. */
-  public record Excluded(String person, String name, String since) {}
+  public record Excluded(String person, String name, String since, String note) {}
 
   static AccessPage of(AccessView view, String address, Optional<BusinessUnitContact> contact) {
     return new AccessPage(
@@ -76,7 +76,11 @@ public record AccessPage(
   }
 
   private static Excluded exclusion(AccessView.Excluded excluded) {
-    return new Excluded(excluded.person(), excluded.name(), excluded.since().displayText());
+    return new Excluded(
+        excluded.person(),
+        excluded.name(),
+        excluded.since().displayText(),
+        excluded.note().orElse(""));
   }
 
   private static Reader reader(AccessView.Reader reader) {

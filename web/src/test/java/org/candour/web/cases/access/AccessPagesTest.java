@@ -63,7 +63,7 @@ class AccessPagesTest {
                 List.of(new AccessDecision.AccessReason("Manager", true, Optional.empty())),
                 Optional.empty())),
         List.of(new AccessView.Waiting("p-2", "Bob", "Officer", Optional.of("<b>why</b>"), when)),
-        List.of(new AccessView.Excluded("p-3", "Cy", when)),
+        List.of(new AccessView.Excluded("p-3", "Cy", when, Optional.of("Carried over."))),
         Map.of("p-1", "Ann", "p-2", "Bob", "p-3", "Cy"),
         answers,
         Optional.empty(),

@@ -17,6 +17,9 @@ public interface ReferralAccessRepository {
   /** An accepted referral has the exclusions of its own case, and no others. */
   List<Exclusion> exclusions(PartnershipId partnership, PublicReferralRow.State state);
 
+  /** Returns the conflicts that are recorded on waiting and declined referrals themselves. */
+  List<Exclusion> ownConflicts(PartnershipId partnership);
+
   /** Returns the oldest waiting referrals. */
   List<Waiting> oldestWaiting(PartnershipId partnership, int maximum);
 

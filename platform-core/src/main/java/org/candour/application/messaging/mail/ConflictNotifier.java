@@ -1,0 +1,102 @@
+package org.candour.application.messaging.mail;
+
+import java.util.List;
+import java.util.Set;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Emails about the conflicts of interest that the service carries over to a case. They name nobody,
+ * and never the record that a conflict came from.
+ */
+public record ConflictNotifier(MailEnqueuer context) {
+  private static final String KEY_PREFIX = "conflict#";
+  private static final String CARRIED = KEY_PREFIX + "carried";
+  private static final String REFERRER = KEY_PREFIX + "referrer";
+  private static final String UNMANAGED = KEY_PREFIX + "unmanaged";
+
+  /** Belongs to no case, because it goes to people who cannot open the one that it is about. */
+  private static final String ADD_COLLEAGUE = "conflicts/add-colleague";
+
+  /**
+   * Tells the business unit and, if none of it can now open the case, the scrutineer.
+   *
+   * @param sequence the entry that records the conflict
+   */
+  public void carried(String caseId, long sequence, AccessRecord access) {
+    Authority authority = authority();
+    Set<PersonId> unit = authority.businessUnitMembers();
+    String occurrence = Long.toString(sequence);
+    if (!access.excluded().keySet().containsAll(unit)) {
+      List<PersonId> readers =
+          unit.stream().filter(person -> !access.excluded().containsKey(person)).toList();
+      context.enqueue(readers, MailKind.YOURS, caseId, CARRIED, occurrence);
+      return;
+    }
+    List<PersonId> scrutineers =
+        context.reachablePeople().stream().filter(authority::isScrutineer).toList();
+    context.enqueue(scrutineers, MailKind.YOURS, caseId, UNMANAGED, occurrence);
+    context.enqueue(
+        unit,
+        MailKind.YOURS,
+        Ids.ofPartnership(context.partnership()),
+        ADD_COLLEAGUE,
+        caseId + "/" + occurrence);
+  }
+
+  /** Tells the referrer's colleagues in the business unit, so that they can decide. */
+  public void referrerNotExcluded(String caseId, PersonId referrer) {
+    List<PersonId> others =
+        authority().businessUnitMembers().stream()
+            .filter(person -> !person.equals(referrer))
+            .toList();
+    context.enqueue(others, MailKind.YOURS, caseId, REFERRER, "once");
+  }
+
+  private Authority authority() {
+    return Authority.at(context.now(), context.data().history(), context.data().appointments());
+  }
+
+  static boolean isInCase(String about) {
+    return about.startsWith(KEY_PREFIX);
+  }
+
+  static boolean asksForColleague(String about) {
+    return about.equals(ADD_COLLEAGUE);
+  }
+
+  static MailItem render(String about, String reference) {
+    if (about.equals(UNMANAGED)) {
+      return MailItem.of(
+          MailKind.YOURS,
+          "Action needed: No one in the business unit can open a case (" + reference + ")",
+          "Everyone in the business unit has a conflict of interest in case "
+              + reference
+              + ". We have asked them to add another person to manage it. Its deadlines are running.",
+          MailItem.Link.to("Open the case", "cases", reference));
+    }
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: Check a conflict of interest (" + reference + ")",
+        about.equals(CARRIED)
+            ? "A conflict of interest has been carried over to case "
+                + reference
+                + " from a referral or case about the same person or family. End it if it does not apply."
+            : "The person who entered case "
+                + reference
+                + " has a conflict of interest in a referral or case about the same person or family."
+                + " They can still open this one. Record the conflict if it applies here too.",
+        MailItem.Link.to("Check who can see the case", "cases", reference, "access"));
+  }
+
+  static MailItem renderRequestForColleague() {
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: No one in the business unit can open a case",
+        "Everyone in the business unit has a conflict of interest in a case. Another person must be"
+            + " added to the business unit to manage it. Its deadlines are running.",
+        MailItem.Link.to("Add a person", "people"));
+  }
+}
