@@ -24,7 +24,6 @@ final class CaseListeners {
           new ConfirmationProjector(),
           new LearningProjector(),
           CaseListeners::protectSentReports,
-          new ReferralMatchProjector(),
           CaseListeners::enqueueMail,
           (context, update) ->
               ReturnNotifier.enqueue(
