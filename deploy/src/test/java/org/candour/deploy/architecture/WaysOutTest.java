@@ -91,6 +91,8 @@ class WaysOutTest {
             "ServiceEntries");
     assertThat(callers(ServiceEntries.class, "append"))
         .containsExactlyInAnyOrder(
+            "ConflictCarrier",
+            "DirectoryCopies",
             "InviteeHandover",
             "JournalCopies",
             "ProtectionBackfill",
@@ -140,8 +142,9 @@ class WaysOutTest {
     assertThat(readers)
         .containsExactlyInAnyOrderElementsOf(
             UNFILTERED.values().stream().flatMap(Set::stream).toList());
-    // An action has the entries to read only if no protection covers them.
-    assertThat(callers(JournalExcerpts.class, "read")).containsExactly("ListedActions");
+    // An action has entries to read only if no protection covers them. The finder prints none.
+    assertThat(callers(JournalExcerpts.class, "read"))
+        .containsExactlyInAnyOrder("ListedActions", "ReferrerFinder");
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Placeholders;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Markup;
 import org.candour.engine.matching.ApparentText;
@@ -80,6 +81,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
     Set<String> places =
         Stream.concat(
                 PlacePhrases.ofAddress(address).stream(), PlacePhrases.ofOneHouse(address).stream())
+            .filter(phrase -> !phrase.stream().allMatch(Placeholders::isPlaceholder))
             .map(phrase -> String.join(" ", phrase))
             .filter(place -> !MARKER_WORDS.contains(place))
             .collect(Collectors.toSet());

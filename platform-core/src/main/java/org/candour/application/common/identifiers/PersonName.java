@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.domain.criteria.Placeholders;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.engine.matching.WordIndex;
 
@@ -20,13 +21,6 @@ public record PersonName(List<String> words) {
 
   /** Reviews use pseudonyms such as "Child Aspen". */
   private static final Set<String> PSEUDONYM_PREFIXES = Set.of("child", "baby", "adult");
-
-  /** What is entered in place of a name, or beside one. */
-  static final Set<String> NOT_NAMES =
-      Set.of(
-          ("not known unknown unborn unnamed none baby child adult infant mother father mum dad"
-                  + " partner aka nee also as formerly previously name")
-              .split(" "));
 
   /** What is in brackets, or follows a comma or dash. */
   private static final Pattern ASIDE = Pattern.compile("[(\\[][^)\\]]*|(?:,| [-–—] )[^(\\[]*");
@@ -55,7 +49,7 @@ public record PersonName(List<String> words) {
               boolean prose =
                   CAPITALISED_NAME.matcher(typed).region(0, aside.start() + 1).find()
                       && SearchNormaliser.terms(aside.group()).stream()
-                              .filter(word -> !NOT_NAMES.contains(word))
+                              .filter(word -> !Placeholders.isPlaceholder(word))
                               .count()
                           > 1;
               return Matcher.quoteReplacement(
@@ -80,7 +74,7 @@ public record PersonName(List<String> words) {
     String named =
         DESCRIPTION.matcher(typed).matches() ? typed.replaceAll("^\\w+| \\p{Ll}\\S*", "") : typed;
     return sought(named).parts().stream()
-        .filter(part -> !NOT_NAMES.contains(part) && !NUMBER.matcher(part).matches())
+        .filter(part -> !Placeholders.isPlaceholder(part) && !NUMBER.matcher(part).matches())
         .toList();
   }
 
@@ -91,7 +85,7 @@ public record PersonName(List<String> words) {
     }
     List<String> kept = sought(typed).words();
     return of(typed).parts().stream()
-        .filter(word -> !kept.contains(word) && !NOT_NAMES.contains(word))
+        .filter(word -> !kept.contains(word) && !Placeholders.isPlaceholder(word))
         .toList();
   }
 

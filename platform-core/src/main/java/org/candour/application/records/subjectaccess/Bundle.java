@@ -143,7 +143,7 @@ public final class Bundle {
         switch (id.kind()) {
           case CASE -> "case-" + id.key().replaceAll("[^A-Za-z0-9-]", "-");
           case MEETING -> "meeting";
-          case PERSON -> "person";
+          case PERSON -> id.organisation().isPresent() ? "organisation" : "person";
           case REFERRAL -> "referral";
           case HISTORY -> "past-review";
         };

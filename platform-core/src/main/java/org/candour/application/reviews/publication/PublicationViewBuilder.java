@@ -30,7 +30,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.access.VisibleCase;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.SignificantDate;
@@ -101,7 +100,9 @@ final class PublicationViewBuilder {
                     false,
                     Optional.empty(),
                     step.step().rule()));
-    List<JournalEntry> journal = opened.journal().entries();
+    List<JournalEntry> journal =
+        Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+            .withoutRestricted();
     ReleaseStatus status = ReleaseStatus.of(review.review(), step.step().id(), view.history());
     ReleasableFiles releasable = ReleasableFiles.of(review, step.step().id(), rules, journal);
     List<ReleaseView.OfferedFile> offered = offered((Step.Obligation) step.step(), releasable);
@@ -123,7 +124,7 @@ final class PublicationViewBuilder {
                         .find(request.partnership(), id)
                         .or(
                             () ->
-                                new LearningJournal(RestrictedContent.shareable(journal))
+                                new LearningJournal(journal)
                                     .bulletin(id)
                                     .map(
                                         bulletin ->
