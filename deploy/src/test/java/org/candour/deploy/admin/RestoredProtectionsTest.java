@@ -134,6 +134,10 @@ class RestoredProtectionsTest {
     }
 
     String refer() {
+      return refer("Nia Alder");
+    }
+
+    String refer(String child) {
       return done(services
               .cases()
               .refer(
@@ -141,7 +145,7 @@ class RestoredProtectionsTest {
                   new ReferralCommand.Refer(
                       "appraisal",
                       "council",
-                      Map.of("child-name", new Value.Text("Nia Alder")),
+                      Map.of("child-name", new Value.Text(child)),
                       Map.of()),
                   CommandOptions.now()))
           .reference();
@@ -333,7 +337,7 @@ class RestoredProtectionsTest {
 
     live.breakLog();
     live.conflict(kept, "late");
-    lost = live.refer();
+    lost = live.refer("Tom Rowan");
     assertThatThrownBy(live::sign)
         .as("the operator's alert")
         .isInstanceOf(UncheckedIOException.class);

@@ -61,8 +61,9 @@ class WaysOutTest {
           "only the business unit or the scrutineer reads it",
               Set.of("RetentionQueries", "SampledCase", "VisibleHistory"),
           "it is a matter's title, audit form or audit report",
-              Set.of("AuditForms", "MeetingViewBuilder", "ScrutinyAudit", "UpcomingBusiness"),
-          "it is not a case's text", Set.of("MinutesViewBuilder", "PartnershipJournal"));
+              Set.of("AuditForms", "ScrutinyAudit", "UpcomingBusiness"),
+          "it is not text that was typed in a case",
+              Set.of("AccessCommandHandler", "MinutesViewBuilder", "PartnershipJournal"));
 
   private static Set<String> callers(Class<?> owner, String... members) {
     return ProductClasses.ALL.get(owner).getCodeUnitAccessesToSelf().stream()

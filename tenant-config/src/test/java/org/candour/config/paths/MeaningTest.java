@@ -291,14 +291,13 @@ class MeaningTest {
   }
 
   @Test
-  void if_undeclared_is_looked_for_in_a_narrative_only_if_that_is_written_like_a_name() {
+  void if_undeclared_is_not_guessed_from_the_capitals_of_a_narrative() {
     List<Fact> facts =
         List.of(
             new Fact("enwau-blaenorol", "text", Meaning.NAME, text("Rhys ap Siôn; Rhys Vane")),
             new Fact("hanes", "text", Meaning.OTHER, text("Roedd e yn yr ysbyty.")));
 
-    assertThat(sought(asked(facts, Fact::undeclared).caseFile()).names())
-        .containsExactly("Rhys ap Siôn", "Rhys Vane");
+    assertThat(sought(asked(facts, Fact::undeclared).caseFile()).names()).isEmpty();
   }
 
   @Test
