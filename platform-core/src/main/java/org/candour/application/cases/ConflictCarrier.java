@@ -25,6 +25,7 @@ import org.candour.application.common.store.referral.ReferralAccessRepository.Ex
 import org.candour.application.messaging.mail.ConflictNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
@@ -44,6 +45,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Authority;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  * CasePeople#overlaps overlap}, and records them in the service's name.
  *
  * <p>A carried conflict is carried on in turn, because a child's second referral need not name the
- * sister through whom her first was closed. It stops at a case in which it has been ended.
+ * sister through whom her first was closed. It stops at a case in which it has been ended, and at
+ * an earlier case that it would close to the whole business unit.
  *
  * <p>It keeps what it has read, so use it within one transaction.
  */
@@ -76,8 +79,17 @@ public final class ConflictCarrier {
    * One person's conflict of interest.
    *
    * @param isNew whether the current command declared it
+   * @param carried whether it was itself carried to the record that passes it on
    */
-  record Conflict(PersonId person, Instant since, boolean isNew) {
+  record Conflict(PersonId person, Instant since, boolean isNew, boolean carried) {
+    Conflict(PersonId person, Instant since, boolean isNew) {
+      this(person, since, isNew, false);
+    }
+
+    Conflict passedOn() {
+      return new Conflict(person, since, isNew, true);
+    }
+
     /** A match that is made after a case was opened excludes its referrer too. */
     Conflict sinceAfterOpening() {
       return new Conflict(person, Instant.MAX, isNew);
@@ -149,7 +161,11 @@ public final class ConflictCarrier {
   /** Catches up with a case that an earlier release, a restore or a concurrent command changed. */
   public void backfill(CaseRow row, CaseFile caseFile) {
     CasePeople people = ReferralMatcher.people(row.about(), caseFile);
-    exchange(row.id(), people, conflictsIn(caseFile), fromCases(people::overlaps).toList());
+    exchange(
+        row.id(),
+        people,
+        conflictsIn(caseFile),
+        sparingLastManager(row.id(), fromCases(people::overlaps).toList()));
   }
 
   /** Gives a public referral that has just arrived the conflicts recorded on other referrals. */
@@ -195,7 +211,7 @@ public final class ConflictCarrier {
   private boolean exchange(
       String caseId, CasePeople people, List<Conflict> own, List<Conflict> incoming) {
     List<Conflict> added = record(caseId, people, incoming);
-    spread(people, Stream.concat(own.stream(), added.stream()).toList());
+    spread(people, Stream.concat(own.stream(), added.stream().map(Conflict::passedOn)).toList());
     return !added.isEmpty();
   }
 
@@ -206,9 +222,32 @@ public final class ConflictCarrier {
     for (CaseRow row : sharingPartOfName(from)) {
       CasePeople people = peopleIn(row);
       if (people.overlaps(from)) {
-        exchange(row.id(), people, List.of(), conflicts);
+        exchange(row.id(), people, List.of(), sparingLastManager(row.id(), conflicts));
       }
     }
+  }
+
+  /**
+   * A half-sibling's referral can link two unrelated cases. Their managers must not then lose the
+   * cases that they have been running, through conflicts that nobody declared about those families.
+   */
+  private List<Conflict> sparingLastManager(String caseId, List<Conflict> conflicts) {
+    if (conflicts.stream().noneMatch(Conflict::carried)) {
+      return conflicts;
+    }
+    Set<PersonId> managers =
+        new HashSet<>(
+            Authority.at(in.now(), in.data().history(), in.data().appointments())
+                .businessUnitMembers());
+    managers.removeAll(Engine.access(file(caseId)).conflicts().keySet());
+    conflicts.stream()
+        .filter(conflict -> !conflict.carried())
+        .map(Conflict::person)
+        .forEach(managers::remove);
+    boolean leavesNobody = conflicts.stream().map(Conflict::person).toList().containsAll(managers);
+    return conflicts.stream()
+        .filter(conflict -> !(leavesNobody && managers.contains(conflict.person())))
+        .toList();
   }
 
   /** Appends the conflicts that apply to a case, and returns them. */
@@ -332,8 +371,23 @@ public final class ConflictCarrier {
   private static List<Conflict> conflictsIn(CaseFile caseFile, Predicate<PersonId> isNew) {
     return Engine.access(caseFile).conflicts().entrySet().stream()
         .map(
-            each -> new Conflict(each.getKey(), each.getValue().start(), isNew.test(each.getKey())))
+            each ->
+                new Conflict(
+                    each.getKey(),
+                    each.getValue().start(),
+                    isNew.test(each.getKey()),
+                    wasCarried(caseFile, each.getKey())))
         .toList();
+  }
+
+  private static boolean wasCarried(CaseFile caseFile, PersonId person) {
+    return caseFile
+        .journal()
+        .activeEntries(ConflictDeclared.class)
+        .filter(known -> ((ConflictDeclared) known.event()).person().equals(person))
+        .reduce((earlier, later) -> later)
+        .filter(known -> known.entry().metadata().by().equals(Actor.SERVICE))
+        .isPresent();
   }
 
   /** Narrows the search to the cases that can overlap, so that few have to be loaded. */

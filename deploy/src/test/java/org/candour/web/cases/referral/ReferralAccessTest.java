@@ -273,12 +273,17 @@ class ReferralAccessTest {
   void a_case_that_closes_to_the_whole_business_unit_is_not_left_unseen() {
     desk.onPeople(
         new PersonCommand.NamePerson(new PersonId("eve"), "Eve", Optional.of("eve@example.org")));
-    onCase(refer("dee", child("Nia Alder")), new AccessCommand.DeclareConflict(SAM, "Her uncle."));
-    onCase(refer("dee", child("Oli Alder")), new AccessCommand.DeclareConflict(MO, "His aunt."));
+    CaseView nia = refer("dee", child("Nia Alder"));
+    CaseView oli = refer("dee", child("Oli Alder"));
+    onCase(nia, new AccessCommand.DeclareConflict(SAM, "Her uncle."));
+    onCase(oli, new AccessCommand.DeclareConflict(MO, "His aunt."));
     CaseView both = refer("dee", desk.answers("A fall.").with("agency", "council"));
 
     assertThat(isOpenToSam(both)).isFalse();
     assertThat(desk.casework.cases().view(desk.user("mo"), both.reference())).isEmpty();
+    desk.casework.partnerships().backfillProtections(desk.user("mo").partnership());
+    assertThat(isOpenToSam(oli)).as("each keeps the case that they were running").isTrue();
+    assertThat(desk.casework.cases().view(desk.user("mo"), nia.reference())).isPresent();
     assertThat(mailTo("eve")).contains("No one in the business unit", both.reference());
     assertThat(mailTo("sam"))
         .contains("No one in the business unit")

@@ -85,7 +85,7 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
     return !closed.isEmpty()
             && request.tx().cases().byIds(request.partnership(), closed).stream()
                 .anyMatch(row -> row.status().equals(JournalWriter.OPEN))
-        ? Stream.of(addColleague("No one in it can open a live case"))
+        ? Stream.of(addColleague("Conflicts of interest close a live case to everyone in it"))
         : Stream.empty();
   }
 
