@@ -167,7 +167,7 @@ class RemovalInvariantTest {
     compare("restriction", played::restrict);
     quote();
     assertThat(seen).contains(played.askedAgency + " action list " + played.action);
-    if (seen.contains(played.askedAgency + " action list " + played.informant)) {
+    if (seen.stream().anyMatch(word -> word.endsWith(" action list " + played.informant))) {
       revealed.add("the list of actions has the restricted sentence");
     }
     requestCopyAsEachFamilyMember();

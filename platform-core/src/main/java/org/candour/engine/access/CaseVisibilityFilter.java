@@ -199,6 +199,28 @@ public record CaseVisibilityFilter(
   }
 
   /**
+   * The plan for a person who can open the case. Actions are listed and sent on without a label, so
+   * even a full reader gets them without restricted words.
+   */
+  public ActionPlan shareablePlan() {
+    VisibleCase visible = of(now);
+    ActionPlan seen = visible.assessment().plan();
+    RestrictedContent restricted = RestrictedContent.in(caseFile.journal());
+    if (restricted.quotations().isEmpty() || !reads(ReviewType.OF_CASE)) {
+      return seen;
+    }
+    ActionPlan withheld =
+        ActionPlan.of(restricted.withoutQuotations(visible.journal()).asOf(now.knownAt()).known());
+    return new ActionPlan(
+        seen.recommendations().stream()
+            .map(made -> withheld.recommendation(made.recommendation()).orElse(made))
+            .toList(),
+        seen.actions().stream()
+            .map(action -> withheld.action(action.action()).orElse(action))
+            .toList());
+  }
+
+  /**
    * The actions for a person who cannot open the case, or has yet to make their declarations: those
    * that they own, unless these derive from a step that is blind to them.
    */

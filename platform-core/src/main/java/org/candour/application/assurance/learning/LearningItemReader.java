@@ -79,7 +79,12 @@ record LearningItemReader(RequestContext request) {
     List<LearningItem> items = new ArrayList<>();
     if (Engine.checkAccess(file, whole, request.person()).open()) {
       VisibleCase visible = Engine.visibleTo(file, whole, whole, request.person());
-      items.addAll(of(row, visible.assessment(), visible.journal()));
+      ActionPlan plan = Engine.visibility(file, whole, request.person()).shareablePlan();
+      items.addAll(
+          of(
+              row,
+              visible.assessment().withPlan(plan),
+              RestrictedContent.in(visible.journal()).withoutQuotations(visible.journal())));
     }
     // A reviewer is appointed to one review, and is not part of the partnership.
     if (request.caller().role() != PrimaryRole.REVIEWER) {

@@ -61,8 +61,7 @@ public record ActionAccessPolicy(RequestContext request) {
     boolean whole =
         Engine.checkAccess(caseFile, assessment, request.accessProfile()).open()
             && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
-    ActionPlan plan =
-        whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();
+    ActionPlan plan = whole ? visibility.shareablePlan() : visibility.ownActions();
     return whole || !plan.isEmpty()
         ? Optional.of(
             new VisibleActions(
