@@ -26,6 +26,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.referrals.ReferralNote;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -84,6 +85,9 @@ public final class AnswerMeanings {
               Value value = answer.getValue().open();
               if (answer.getKey().equals(Referrer.NAME)) {
                 return Stream.of(new Answer(Meaning.NAME, value));
+              }
+              if (answer.getKey().equals(ContactFields.SAFETY_WARNING)) {
+                return Stream.of(new Answer(Meaning.PRESENT_SAFETY, value));
               }
               boolean referred = isOfReferral(event, answer.getKey());
               List<Field> asked = questions.getOrDefault(answer.getKey(), List.of());

@@ -31,6 +31,8 @@ import org.candour.engine.matching.PlacePhrases;
 /**
  * The details in a case that must not be published unnoticed. They come from the whole journal, so
  * a name that was later corrected, or a relative who was removed, is still searched for.
+ *
+ * @param safety the sentences of safety warnings, and of answers on how people are kept safe
  */
 public record CaseIdentifiers(
     Set<String> names,
@@ -39,6 +41,7 @@ public record CaseIdentifiers(
     Set<String> addresses,
     Set<String> schools,
     Set<String> references,
+    Set<String> safety,
     RestrictedWords restricted) {
 
   private static final List<String> SCHOOL_WORDS =
@@ -62,12 +65,21 @@ public record CaseIdentifiers(
       Set<String> addresses,
       Set<String> schools,
       Set<String> references) {
-    this(names, births, deaths, addresses, schools, references, RestrictedWords.NONE);
+    this(
+        names,
+        births,
+        deaths,
+        addresses,
+        schools,
+        references,
+        new LinkedHashSet<>(),
+        RestrictedWords.NONE);
   }
 
   /** Returns the same details with these restricted sentences. */
   public CaseIdentifiers restricting(RestrictedWords words) {
-    return new CaseIdentifiers(names, births, deaths, addresses, schools, references, words);
+    return new CaseIdentifiers(
+        names, births, deaths, addresses, schools, references, safety, words);
   }
 
   public static CaseIdentifiers none() {
@@ -165,6 +177,7 @@ public record CaseIdentifiers(
     both.addresses.retainAll(other.addresses);
     both.schools.retainAll(other.schools);
     both.references.retainAll(other.references);
+    both.safety.retainAll(other.safety);
     return both.restricting(restricted.only(other.restricted::contains));
   }
 
@@ -247,6 +260,7 @@ public record CaseIdentifiers(
     addresses.addAll(other.addresses);
     schools.addAll(other.schools);
     references.addAll(other.references);
+    safety.addAll(other.safety);
   }
 
   private static Stream<String> agenciesIn(JournalEvent event) {
@@ -291,6 +305,8 @@ public record CaseIdentifiers(
       schools.add(text);
     } else if (meaning.locatesSubject() || meaning == Meaning.ADDRESS) {
       addresses.add(text);
+    } else if (meaning == Meaning.PRESENT_SAFETY) {
+      safety.addAll(RestrictedWords.of(text, List.of()).distinctive().sentences());
     } else if (meaning.namesAnyone()) {
       Arrays.stream(text.split(";")).map(String::strip).forEach(names::add);
     }

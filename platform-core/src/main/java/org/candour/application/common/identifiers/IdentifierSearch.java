@@ -49,6 +49,11 @@ public final class IdentifierSearch {
     identifiers.schools().stream()
         .flatMap(school -> PlacePhrases.ofSchool(school).stream())
         .forEach(phrase -> phrases.putIfAbsent(phrase, IdentifierKind.SCHOOL));
+    // They often say where someone is.
+    identifiers
+        .safety()
+        .forEach(
+            sentence -> phrases.putIfAbsent(List.of(sentence.split(" ")), IdentifierKind.ADDRESS));
     referencesOf(identifiers).forEach(phrase -> phrases.put(phrase, IdentifierKind.REFERENCE));
     identifiers.births().forEach(day -> addDate(day, IdentifierKind.BIRTH_DATE));
     identifiers.deaths().forEach(day -> addDate(day, IdentifierKind.DEATH_DATE));

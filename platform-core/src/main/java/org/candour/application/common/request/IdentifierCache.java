@@ -27,6 +27,7 @@ final class IdentifierCache {
           tagged ->
               BYTES_PER_NAME
                   * (tagged.identifiers().names().size()
+                      + tagged.identifiers().safety().size()
                       + tagged.identifiers().restricted().sentences().size()
                       + tagged.identifiers().restricted().places().size()
                       + 3L));
