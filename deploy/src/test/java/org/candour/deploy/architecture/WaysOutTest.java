@@ -101,7 +101,8 @@ class WaysOutTest {
             "ReferralCopies",
             "ReferredTextService",
             "RestoreEntryWriter",
-            "SentReportProtector");
+            "SentReportProtector",
+            "UnsafeAddressCarrier");
   }
 
   /** The business handler only takes a meeting down. */

@@ -146,13 +146,19 @@ public record CaseCommandHandler(CommandContext context) {
     writer.updateCase(row.id(), head, derived);
     CaseUpdate update = new CaseUpdate(row.id(), all, entries, before, derived);
     CaseListeners.publish(context, update);
-    return conflictCarrier().afterChange(row, update)
+    boolean conflicted = conflictCarrier().afterChange(row, update);
+    return addressCarrier().follow(row.id(), all, entries) || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, derived.assessment(), head);
   }
 
   private ConflictCarrier conflictCarrier() {
     return new ConflictCarrier(ReferralSource.of(context.request()));
+  }
+
+  private UnsafeAddressCarrier addressCarrier() {
+    return new UnsafeAddressCarrier(
+        context.partnership(), context.tx(), context.data(), context.now());
   }
 
   private UpdatedCase reloaded(CaseRow row) {
@@ -240,7 +246,8 @@ public record CaseCommandHandler(CommandContext context) {
     if (matter.isPresent()) {
       context.tx().repository(MatterRepository.class).mark(context.partnership(), id);
     }
-    return conflicts.afterOpening(id, people, inherited)
+    boolean conflicted = conflicts.afterOpening(id, people, inherited);
+    return addressCarrier().follow(id, all, all) || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, after.assessment(), head);
   }

@@ -26,7 +26,11 @@ public sealed interface ProtectionEvent extends JournalEvent {
   @Stored
   record CopiedFile(long place, long source) {}
 
-  /** An answer that says where a person with a safety warning lives. */
+  /**
+   * An answer that says where a person with a safety warning lives.
+   *
+   * @param member empty if the warning is in another case
+   */
   @Stored
   record Whereabouts(AnswerKey answer, String member) {}
 

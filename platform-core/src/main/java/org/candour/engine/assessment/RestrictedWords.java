@@ -79,8 +79,11 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
   /** Returns the phrases of an address. One without a street or postcode counts as a sentence. */
   static RestrictedWords ofAddress(String address) {
     Set<String> places =
-        Stream.concat(
-                PlacePhrases.ofAddress(address).stream(), PlacePhrases.ofOneHouse(address).stream())
+        Stream.of(
+                PlacePhrases.ofAddress(address),
+                PlacePhrases.ofOneHouse(address),
+                PlacePhrases.ofNumberAndName(address))
+            .flatMap(Set::stream)
             .filter(phrase -> !phrase.stream().allMatch(Placeholders::isPlaceholder))
             .map(phrase -> String.join(" ", phrase))
             .filter(place -> !MARKER_WORDS.contains(place))

@@ -39,6 +39,9 @@ public final class WarnedAddresses {
   public static final Set<String> WARNINGS =
       Set.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING);
 
+  /** Stands for the person with the warning, when that is in another case. */
+  public static final String IN_ANOTHER_CASE = "";
+
   private static final Set<String> ADDRESSES =
       Set.of(FamilyFields.ADDRESS, ContactFields.POSTAL_ADDRESS);
   private static final Value YES = new Value.YesNo(true);
@@ -62,8 +65,9 @@ public final class WarnedAddresses {
   static Set<AnswerKey> in(Journal journal) {
     boolean mayWarn =
         journal.stream()
-            .flatMap(entry -> WARNINGS.stream().map(entry.event().answers()::get))
-            .anyMatch(value -> value != null && warns(value.open()));
+                .flatMap(entry -> WARNINGS.stream().map(entry.event().answers()::get))
+                .anyMatch(value -> value != null && warns(value.open()))
+            || carriedIn(journal).findAny().isPresent();
     return mayWarn
         ? journal
             .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
@@ -72,6 +76,19 @@ public final class WarnedAddresses {
             .map(Whereabouts::answer)
             .collect(Collectors.toSet())
         : Set.of();
+  }
+
+  /** Returns the entries that each protect one address because of a warning in another case. */
+  public static Stream<KnownEntry> carriedIn(Journal journal) {
+    return journal.stream().noneMatch(entry -> entry.event() instanceof ProtectionsRecorded)
+        ? Stream.empty()
+        : journal
+            .activeEntries(ProtectionsRecorded.class)
+            .filter(
+                known ->
+                    ((ProtectionsRecorded) known.event())
+                        .addresses().stream()
+                            .anyMatch(address -> address.member().equals(IN_ANOTHER_CASE)));
   }
 
   private WarnedAddresses(Journal journal, Predicate<String> isAddressFact) {
@@ -95,6 +112,7 @@ public final class WarnedAddresses {
         .filter(warning -> warns(warning.value()))
         .forEach(warning -> warned.add(warning.member()));
     journal.active(FurtherReferralEvent.AboutPerson.class).forEach(this::followFamily);
+    carriedIn(journal).findAny().ifPresent(entry -> warned.add(IN_ANOTHER_CASE));
     journal
         .active(ProtectionsRecorded.class)
         .flatMap(recorded -> recorded.addresses().stream())
@@ -127,6 +145,24 @@ public final class WarnedAddresses {
   /** Returns every protected answer, whether or not it is recorded yet. */
   public List<Whereabouts> all() {
     return List.copyOf(covered);
+  }
+
+  /** Returns every address in the case, by its answer. */
+  public Map<AnswerKey, String> typed() {
+    Map<AnswerKey, String> typed = new LinkedHashMap<>();
+    addresses.stream()
+        .filter(address -> !text(address).isBlank())
+        .forEach(address -> typed.put(address.answer(), text(address)));
+    return typed;
+  }
+
+  /** Returns those that a warning in this case protects. */
+  public Set<String> unsafe() {
+    Map<AnswerKey, String> typed = typed();
+    return covered.stream()
+        .filter(address -> !address.member().equals(IN_ANOTHER_CASE))
+        .flatMap(address -> Stream.ofNullable(typed.get(address.answer())))
+        .collect(Collectors.toSet());
   }
 
   /** Whether a person's address is protected, either now or as it stood at an entry. */

@@ -1,6 +1,7 @@
 package org.candour.engine.matching;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,29 @@ public final class PlacePhrases {
   public static Set<List<String>> ofOneHouse(String address) {
     Set<List<String>> phrases = new LinkedHashSet<>();
     POSTCODE.matcher(address).results().forEach(code -> phrases.add(words(code.group())));
+    phrases.addAll(numbered(address));
+    return phrases;
+  }
+
+  /** Returns a house's number with the first word of its street, however the rest is shortened. */
+  public static Set<List<String>> ofNumberAndName(String address) {
+    return numbered(POSTCODE.matcher(address).replaceAll("")).stream()
+        .filter(phrase -> phrase.size() > 2 && phrase.get(1).length() > 2)
+        .map(phrase -> phrase.subList(0, 2))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether two addresses have the same number and street. A postcode is shared with neighbours.
+   */
+  public static boolean isSameHouse(String address, String other) {
+    return !Collections.disjoint(
+        numbered(POSTCODE.matcher(address).replaceAll("")),
+        numbered(POSTCODE.matcher(other).replaceAll("")));
+  }
+
+  private static Set<List<String>> numbered(String address) {
+    Set<List<String>> phrases = new LinkedHashSet<>();
     for (String number : words(POSTCODE.matcher(address).replaceAll(""))) {
       if (Character.isDigit(number.charAt(0))) {
         ofAddress(address)

@@ -68,7 +68,9 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
       files.addAll(restricted.copiedFiles());
       addresses.addAll(unsafe);
     }
+    // What another record protects has entries of its own, which are withdrawn when that ends.
     quotations.removeIf(quoted -> quoted.source().equals(RestrictedContent.ELSEWHERE));
+    addresses.removeIf(address -> address.member().equals(WarnedAddresses.IN_ANOTHER_CASE));
     for (ProtectionsRecorded recorded : after.active(ProtectionsRecorded.class).toList()) {
       recorded.quotations().forEach(quotations::remove);
       recorded.files().forEach(files::remove);

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.ConflictCarrier;
+import org.candour.application.cases.UnsafeAddressCarrier;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.Clocks;
@@ -68,9 +69,11 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
         entries.append(subject, row.id(), data.journal(subject, row.id()), List.of(missing.get()));
         entries.refresh(List.of(row));
       }
-      RestrictedContent restricted = RestrictedContent.in(cases.get(i).caseFile().journal());
+      RestrictedContent restricted = RestrictedContent.in(caseFile.journal());
       if (!restricted.words().isEmpty()) {
         new SentReportProtector(partnership, tx, data, now).follow(row.id(), restricted);
+        new UnsafeAddressCarrier(partnership, tx, data, now)
+            .follow(row.id(), caseFile.journal(), caseFile.journal());
       }
       conflicts.backfill(row, caseFile);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
@@ -26,12 +27,15 @@ import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.WarnedAddresses;
+import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -251,6 +255,36 @@ class RedactedCopyTest {
       assertThat(request.copy()).doesNotContain("Quince");
       assertThat(request.copy(request.selection(Optional.empty(), everything))).contains("Quince");
     }
+  }
+
+  @Test
+  void and_every_reader_of_another_case_lose_its_address_while_this_one_warns(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings earlier = withResident(at, "Kit Hawthorn", "3 Quince Ln");
+    Siblings family = family(at);
+    Siblings later = withResident(at, "Ash Rowan", "Flat B, 3 Quince Lane");
+    Siblings neighbour = withResident(at, "Ivy Sloe", "5 Quince Lane, Oakby, OK1 2AB");
+    Predicate<Siblings> isHidden =
+        other ->
+            new WarnedAddresses(Journal.of(other.view().history()), Meanings.UNDECLARED)
+                    .hides("relative-1", Long.MAX_VALUE)
+                && !other.view().withoutRestricted().history().toString().contains("Quince");
+
+    assertThat(List.of(earlier, later)).allMatch(isHidden);
+    assertThat(neighbour).matches(isHidden.negate());
+
+    family.execute(
+        new FamilyCommand.ChangeFamilyMember(
+            MOTHER, Map.of("do-not-contact", new Value.YesNo(false))));
+    assertThat(List.of(earlier, later)).noneMatch(isHidden);
+  }
+
+  private static Siblings withResident(SearchScenario at, String child, String address) {
+    Siblings other = new Siblings(at.panel(), Northshire.FIRST, at.refer(child, "A fall."));
+    other.execute(
+        new FamilyCommand.AddRelative(
+            Map.of("relationship", new Value.Choice("mother"), "address", text(address))));
+    return other;
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
@@ -285,7 +286,8 @@ class RestrictedAnswersTest {
 
     markUnsafe();
 
-    for (String text : List.of("Visit, as she fears the father.", "Visit OK1 2AB.")) {
+    for (String text :
+        List.of("Visit, as she fears the father.", "Visit OK1 2AB.", "Visit 3 Quince Wd.")) {
       var recommend =
           new ActionCommand.AgreeActions(
               REVIEW, Optional.empty(), Optional.empty(), Optional.of(text), List.of());
@@ -302,6 +304,29 @@ class RestrictedAnswersTest {
           .asString()
           .contains("an agency has restricted, or gives an unsafe address");
     }
+
+    var warning =
+        new ContactCommand.ChangeContactDetails(
+            "relative-1",
+            Map.of("safety-warning", new Value.Text("They are staying at the refuge.")));
+    done(
+        at.casework()
+            .cases()
+            .execute(at.user("manager"), council.reference(), warning, CommandOptions.now()));
+    var repeat =
+        new ActionCommand.AgreeActions(
+            REVIEW,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Visit: they are staying at the refuge."),
+            List.of());
+    assertThat(
+            at.casework()
+                .cases()
+                .execute(at.user("manager"), council.reference(), repeat, CommandOptions.now()))
+        .isInstanceOf(Outcome.Refused.class)
+        .asString()
+        .contains("give a reason");
   }
 
   @Test
