@@ -225,12 +225,12 @@ final class CanaryCrawl {
   /** The export and a subject access request must have all that the business unit can read. */
   private void checkNothingIsLeftOut() {
     Disclosures words = subject.disclosures();
-    checkIncludes("exportCase", "getJournal");
-    CanaryProtections.CANARIES.stream()
+    checkIncludes("exportCase", "getJournal", CanaryProtections.NOT_EXPORTED);
+    CanaryProtections.NOT_EXPORTED.stream()
         .filter(canary -> words.hasRead(Role.UNIT, canary, "exportCase"))
         .forEach(canary -> problems.add("LEAK: exportCase has " + canary));
-    checkIncludes("getBundle", "getJournal");
-    checkIncludes("getBundle", "getFileOfCase");
+    checkIncludes("getBundle", "getJournal", CanaryProtections.CANARIES);
+    checkIncludes("getBundle", "getFileOfCase", CanaryProtections.CANARIES);
     for (Canary canary : OUTSIDE_CASES) {
       if (words.storedCanaries().contains(canary)) {
         String found = send(Role.UNIT, searchForPerson(words.word(canary))).body();
@@ -241,10 +241,10 @@ final class CanaryCrawl {
     }
   }
 
-  private void checkIncludes(String route, String source) {
+  private void checkIncludes(String route, String source, Set<Canary> except) {
     subject
         .disclosures()
-        .onlyFrom(Role.UNIT, source, route)
+        .onlyFrom(Role.UNIT, source, route, except)
         .forEach(canary -> problems.add("HIDDEN: " + route + " leaves out " + canary));
   }
 

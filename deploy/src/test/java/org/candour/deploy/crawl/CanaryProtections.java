@@ -13,8 +13,14 @@ import java.util.Set;
  * one else may find either.
  */
 record CanaryProtections(CanaryCase subject) {
-  /** No export may have these, although the business unit reads them. */
   static final Set<Canary> CANARIES = EnumSet.of(Canary.RESTRICTED_SENTENCE, Canary.UNSAFE_ADDRESS);
+
+  /**
+   * No export may have these, although the business unit reads them. Each subject lives with a
+   * mother who has a safety warning.
+   */
+  static final Set<Canary> NOT_EXPORTED =
+      EnumSet.of(Canary.RESTRICTED_SENTENCE, Canary.UNSAFE_ADDRESS, Canary.SUBJECT_ADDRESS);
 
   private static final String AGENCY = "hmp-woodhill";
   private static final String QUESTION = "what-is-known";

@@ -152,10 +152,10 @@ final class Disclosures {
     return routes(role, new Marker(canary, false)).contains(route);
   }
 
-  /** What a role has received from the first route but not the second, unless it is protected. */
-  List<String> onlyFrom(Role role, String first, String second) {
+  /** What a role has received from the first route but not the second. */
+  List<String> onlyFrom(Role role, String first, String second, Set<Canary> except) {
     return stored.values().stream()
-        .filter(marker -> !CanaryProtections.CANARIES.contains(marker.canary()))
+        .filter(marker -> !except.contains(marker.canary()))
         .filter(marker -> routes(role, marker).contains(first))
         .filter(marker -> !routes(role, marker).contains(second))
         .map(Marker::toString)
