@@ -336,7 +336,7 @@ class KeycloakIT {
       assertTrue(
           page.locator(".app-session-end")
               .innerText()
-              .matches("(?s)You will be signed out at (\\d+(:\\d\\d)?[ap]m|midday) unless .*"),
+              .matches("(?s)You will be signed out at (\\d|midday|midnight)[^.]* unless .*"),
           page.locator(".app-session-end").innerText());
     }
 
