@@ -28,8 +28,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Where a case repeats its restricted answers and unsafe addresses: the quotations that it records,
- * and any that are yet to be recorded. A recorded quotation stands in for an erased answer, so
- * later copies are still found.
+ * and any that are yet to be recorded. If an answer is erased, its recorded quotations are used to
+ * find later copies.
  */
 final class RestrictedQuotations {
   /** Restricted sentences, with the answer that holds them and the one that they came from. */

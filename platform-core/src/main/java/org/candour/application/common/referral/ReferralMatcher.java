@@ -14,8 +14,8 @@ import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 
 /**
- * Records which referrals {@link CasePeople#overlaps overlap} a case that is closed to somebody. A
- * match is never removed, so erasing or correcting a name opens nothing.
+ * Records which referrals {@link CasePeople#overlaps overlap} a case that excludes a user. A match
+ * is never removed, so erasing or correcting a name does not restore access.
  */
 public record ReferralMatcher(ReferralSource in) {
 
