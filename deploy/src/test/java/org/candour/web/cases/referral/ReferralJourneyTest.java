@@ -127,6 +127,20 @@ class ReferralJourneyTest {
   }
 
   @Test
+  void adds_a_relative_to_a_family_that_the_policy_requires() {
+    desk.changePolicy(
+        "asks: {",
+        "asks: { family: { name: Who else?, means: family and household, rule: NS-G-01,"
+            + " repeats: { name: { name: Name, takes: short text } } },");
+    fillIn();
+
+    assertThat(post("family")).contains("Add a family or household member, or select");
+    assertThat(post("family", "go", "add"))
+        .contains("name=\"relative-1-name\"")
+        .doesNotContain("There is a problem");
+  }
+
+  @Test
   void gives_back_a_page_without_a_cookie_and_can_be_deleted() {
     fillIn();
     ReferralJourney stranger =

@@ -181,9 +181,14 @@ record ReferralJourney(
     return FormFlow.endingDraft(follow(button, step, outline(change.apply(answers(draft)))));
   }
 
-  /** Goes where a button leads. Only going forward needs valid answers. */
+  /**
+   * Goes where a button leads. Only going forward needs valid answers. Adding another goes forward
+   * from a person or entry, but on the family's page it is the way to answer.
+   */
   private Response follow(String button, ReferralStep step, ReferralOutline outline) {
-    if (Set.of("", "next", "add").contains(button) && !outline.errors(step, now).isEmpty()) {
+    boolean forward =
+        Set.of("", "next").contains(button) || (button.equals("add") && step.kind() != Kind.FAMILY);
+    if (forward && !outline.errors(step, now).isEmpty()) {
       return redirect(step.slug() + WITH_ERRORS);
     }
     return switch (button) {
