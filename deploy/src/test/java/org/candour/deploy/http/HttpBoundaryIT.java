@@ -352,6 +352,15 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     assertEquals(Optional.of("/p/mk-together/work"), front.header("Location"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/p/mk-together", "/p/mk-together/"})
+  void a_partnerships_own_address_leads_to_its_home_through_signing_in(String path) {
+    assertEquals(
+        Optional.of("/sign-in?to=/p/mk-together"),
+        raw("GET " + path + " HTTP/1.1").header("Location"));
+    assertEquals(Optional.of("/p/mk-together/work"), businessUnit().get(path).header("Location"));
+  }
+
   @Test
   void a_created_resource_is_at_a_path_below_the_request_url() {
     RawHttpResponse made =

@@ -86,7 +86,7 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
   }
 
   private static URI signInUrl(ContainerRequestContext request, Optional<SessionState> ended) {
-    String to = path(request);
+    String to = path(request).replaceFirst("(?<=.)/$", "");
     boolean page =
         request.getMethod().equals(HttpMethod.GET) && Urls.isLocalPath(to) && !to.equals("/");
     boolean limit =

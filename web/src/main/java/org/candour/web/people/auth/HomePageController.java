@@ -74,6 +74,13 @@ public class HomePageController extends AbstractController {
         : choose();
   }
 
+  /** A partnership's own address leads to its Home, for those who have a role there. */
+  @GET
+  @Path("p/{partnership}")
+  public Response home() {
+    return PageResponses.redirectTo(Urls.of("p", caller().user().partnership().value(), "work"));
+  }
+
   /** Lists the user's partnerships, with how much waits in each. */
   @GET
   @Path("partnerships")
