@@ -183,6 +183,13 @@ record ReferralForm(
         .toList();
   }
 
+  /** Returns the question of its own that says whether the first subject died. */
+  Optional<PathwayQuestion> deathQuestion() {
+    return ownQuestions().stream()
+        .filter(asked -> family().isPresent() && asked.field().meaning() == Meaning.SUBJECT_DIED)
+        .findFirst();
+  }
+
   /** The form shows conditional questions before it knows whether they apply. */
   List<PathwayQuestion> inapplicable() {
     List<PathwayQuestion> applicable = questions();

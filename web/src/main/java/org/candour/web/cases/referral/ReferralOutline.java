@@ -2,6 +2,7 @@ package org.candour.web.cases.referral;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
@@ -144,20 +146,24 @@ final class ReferralOutline {
       case DETAILS -> person.details();
       case RELATIVE -> person.asRelative();
       case FAMILY -> complete.familyQuestion().map(this::control).stream().toList();
-      case HAPPENED ->
-          step.number() > 0
-              ? person.otherFacts()
-              : Stream.concat(
-                      typed.ownQuestions().stream()
-                          .filter(asked -> !asked.isDocument())
-                          .map(this::control),
-                      person.otherFacts().stream())
-                  .toList();
+      case HAPPENED -> step.number() > 0 ? person.otherFacts() : aboutTheIncident();
       case ENTRY ->
           list(step).orElseThrow().field().parts().stream()
               .map(part -> control(step, part))
               .toList();
     };
+  }
+
+  /** Returns the policy's questions and remaining facts, with the account first. */
+  private List<ReferralControl> aboutTheIncident() {
+    Optional<PathwayQuestion> askedEarlier = typed.deathQuestion();
+    Stream<ReferralControl> questions =
+        typed.ownQuestions().stream()
+            .filter(asked -> !asked.isDocument() && !askedEarlier.equals(Optional.of(asked)))
+            .map(this::control);
+    return Stream.concat(questions, person(0).otherFacts().stream())
+        .sorted(Comparator.comparing(control -> control.field().meaning() != Meaning.ACCOUNT))
+        .toList();
   }
 
   private ReferralControl control(PathwayQuestion asked) {

@@ -22,7 +22,11 @@ public record ReferralPage(
    * @param own whether a person without an account gives their own details
    * @param onBehalf whether the user may give another person's
    */
-  public record ReferrerSection(List<Question.Pick> agencies, boolean own, boolean onBehalf) {}
+  public record ReferrerSection(List<Question.Pick> agencies, boolean own, boolean onBehalf) {
+    public boolean hasOneAgency() {
+      return ReferralSectionPage.isSettled(agencies);
+    }
+  }
 
   /**
    * The facts of the case.

@@ -14,6 +14,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
 import org.candour.web.common.form.FieldError;
@@ -272,6 +273,9 @@ record ReferralPersonForm(ReferralForm form, int number) {
     if (!harmFacts().isEmpty()) {
       controls.add(detail(WHAT_HAPPENED));
     }
+    if (number == 0) {
+      form.deathQuestion().map(this::whetherDied).ifPresent(controls::add);
+    }
     boolean deathIsFact =
         number == 0
             ? form.framework().factMeaning(Meaning.SUBJECT_DEATH).isPresent()
@@ -284,6 +288,14 @@ record ReferralPersonForm(ReferralForm form, int number) {
       controls.addAll(1, relationship());
     }
     return controls.stream().map(ReferralControl::unmarked).toList();
+  }
+
+  private ReferralControl whetherDied(PathwayQuestion asked) {
+    return new ReferralControl(
+        FormAnswers.ANSWER + asked.field().id(),
+        DIED_FACT,
+        asked.field(),
+        errors -> form.question(asked, asked.field(), errors));
   }
 
   private List<ReferralControl> relationship() {

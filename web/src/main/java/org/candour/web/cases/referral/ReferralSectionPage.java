@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.domain.form.FieldKind;
+import org.candour.domain.criteria.Value;
 import org.candour.engine.family.FamilyFields;
 import org.candour.web.cases.referral.ReferralStep.Kind;
 import org.candour.web.common.ReasonView;
@@ -47,8 +47,10 @@ public record ReferralSectionPage(
    * A question, and how it is drawn.
    *
    * @param newEntry the page that adds to a list; empty if none can be added
+   * @param deaths the answers that say that the person died
    */
-  public record Input(Question question, String widget, List<Line> entries, String newEntry) {}
+  public record Input(
+      Question question, String widget, List<Line> entries, String newEntry, List<String> deaths) {}
 
   static ReferralSectionPage of(
       ReferralFrame frame, ReferralOutline outline, ReferralStep step, List<FieldError> errors) {
@@ -145,14 +147,17 @@ public record ReferralSectionPage(
               .newEntry(outline.data())
               .filter(entry -> step.kind() != Kind.FAMILY)
               .map(ReferralStep::slug)
-              .orElse(""));
+              .orElse(""),
+          List.of());
     }
+    List<String> deaths = deaths(control);
     String widget =
         switch (control.role()) {
           case FamilyFields.DO_NOT_CONTACT, FamilyFields.STATUS -> "checkbox";
-          case ReferralPersonForm.DIED_FACT ->
-              control.field().kind() == FieldKind.YES_NO ? "harm" : "";
-          case ReferralPersonForm.HARM -> "harm";
+          case ReferralPersonForm.HARM, ReferralPersonForm.DIED_FACT ->
+              deaths.isEmpty() ? "" : "harm";
+          // After a subject is removed, their relatives are not given to another without asking.
+          case FamilyFields.RELATED_TO -> isSettled(question.options()) ? "hidden" : "";
           case FamilyFields.DIED_ON ->
               control.inputs().anyMatch(outline.data().fields()::containsKey)
                       || !question.error().isEmpty()
@@ -160,7 +165,23 @@ public record ReferralSectionPage(
                   : "if-died";
           default -> question.options().size() > MOST_RADIOS ? "select" : "";
         };
-    return new Input(question, widget, List.of(), "");
+    return new Input(question, widget, List.of(), "", deaths);
+  }
+
+  /** Whether there is only one option, and it is selected. */
+  static boolean isSettled(List<Question.Pick> options) {
+    return options.size() == 1 && options.get(0).picked();
+  }
+
+  private static List<String> deaths(ReferralControl control) {
+    return switch (control.role()) {
+      case ReferralPersonForm.HARM -> List.of(FamilyFields.DIED);
+      case ReferralPersonForm.DIED_FACT ->
+          control.field().yesAnswers().stream()
+              .map(answer -> answer instanceof Value.Choice choice ? choice.option() : "yes")
+              .toList();
+      default -> List.of();
+    };
   }
 
   private static String summary(ReferralOutline outline, ReferralStep entry) {

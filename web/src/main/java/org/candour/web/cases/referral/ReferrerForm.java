@@ -72,10 +72,10 @@ record ReferrerForm(
         onBehalf());
   }
 
-  /** Defaults to the only agency that a user can refer for. */
+  /** Defaults to the only agency that can refer. */
   private String chosen() {
     String sent = formData.text("agency");
-    return sent.isEmpty() && user.isPresent() && !onBehalf() && agencies().size() == 1
+    return sent.isEmpty() && !allowsUnlisted() && agencies().size() == 1
         ? agencies().get(0).id()
         : sent;
   }

@@ -34,6 +34,7 @@ import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -227,6 +228,28 @@ class ReferralSectionsTest {
     assertThat(html(after, "check"))
         .contains("Jean, Walter Finch’s sister", "Susan: Select whose relative")
         .doesNotContain("Elsie", "no longer ask");
+    assertThat(html(after, "relative-2")).contains("Whose relative");
+  }
+
+  @Test
+  void whose_relative_is_asked_only_where_there_is_a_choice() {
+    assertThat(html(blank(fixture("case-referral")), "relative-1"))
+        .contains("type=\"hidden\" name=\"relative-1-related-to\" value=\"0\"")
+        .doesNotContain("Whose relative");
+    assertThat(html(twoResidents(), "relative-4")).contains("Whose relative");
+  }
+
+  @Test
+  void the_account_comes_first_and_a_date_of_death_follows_the_answer_that_they_died() {
+    ReferralOutline outline = blank(fixture("case-referral"));
+
+    assertThat(outline.controls(step("happened")).get(0).name()).isEqualTo("answer-summary");
+    assertThat(
+            Jsoup.parse(html(outline, "people-0"))
+                .select(".app-referral__harm:has(+ .app-referral__if-died) .app-reveals__by")
+                .eachAttr("value"))
+        .containsExactly("death");
+    assertThat(html(outline, "happened")).doesNotContain("Type of incident");
   }
 
   @Test
