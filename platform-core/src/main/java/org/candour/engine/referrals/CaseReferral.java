@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -74,11 +75,24 @@ public record CaseReferral(
     return isNote() || review.equals(reviewId);
   }
 
-  /** Names the agency or, if it is not listed, the organisation as far as the reader may see it. */
+  /**
+   * Names the organisation, as far as the reader may see it, and its agency. An agency can stand
+   * for many organisations, such as every school.
+   */
   public String from() {
-    return agency.isEmpty()
-        ? Referrer.detail(answers, Referrer.ORGANISATION).orElse(Referrer.UNLISTED)
-        : framework.register().agencyName(agency);
+    Optional<String> organisation = Referrer.detail(answers, Referrer.ORGANISATION);
+    if (agency.isEmpty()) {
+      return organisation.orElse(Referrer.UNLISTED);
+    }
+    String listed = framework.register().agencyName(agency);
+    return organisation
+        .filter(name -> isUnderPolicyAgency() && !Organisation.isSameName(name, listed))
+        .map(name -> name + " (" + listed + ")")
+        .orElse(listed);
+  }
+
+  private boolean isUnderPolicyAgency() {
+    return framework.register().agency(agency).filter(known -> !known.isOrganisation()).isPresent();
   }
 
   /** Returns the name by which documents cite it. */
