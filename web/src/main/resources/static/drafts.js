@@ -1,4 +1,5 @@
 // Saves each long form as a private draft while it is filled in, and before the user leaves the page.
+// A form that is saved "in place" keeps its own draft, and is sent to its own URL.
 const PAUSE = 1500 // after the last keystroke
 const LONGEST_WAIT = 10000 // during continuous typing, and between attempts after a failure
 const TIMEOUT = 15000
@@ -15,7 +16,8 @@ class Draft {
   constructor (status) {
     this.status = status
     this.form = status.closest('form')
-    this.id = new FormData(this.form).get('draft-state').split(';')[0]
+    this.inPlace = 'inPlace' in status.dataset
+    this.id = new FormData(this.form).get('draft-state')?.split(';')[0]
     this.saved = this.content()
     this.queue = Promise.resolve()
     this.form.classList.add('app-saves-as-typed')
@@ -47,18 +49,19 @@ class Draft {
   save () {
     clearTimeout(this.timer)
     this.deadline = 0
-    this.queue = this.queue.then(() => this.unsaved && this.send())
+    this.queue = this.queue.then(() => this.unsaved && this.send()).finally(() => { this.sending = false })
     return this.queue
   }
 
   async send () {
     const body = this.content()
     let response
+    this.sending = true
     try {
-      response = await fetch('/kept/draft', {
+      response = await fetch(this.inPlace ? this.form.getAttribute('action') : '/kept/draft', {
         method: 'POST',
         headers: { 'Content-Type': 'application/x-www-form-urlencoded' },
-        body,
+        body: this.inPlace ? `${body}&go=save` : body,
         keepalive: body.length < KEEPALIVE_LIMIT,
         signal: AbortSignal.timeout?.(TIMEOUT)
       })
@@ -68,11 +71,11 @@ class Draft {
     // An expired session still saves, and then redirects to the page that says so.
     if (response.status === 204 || new URL(response.url).searchParams.get('form') === 'draft') {
       this.saved = body
-      this.show(`Draft saved at ${clockTime()}. Only you can see it.`, false)
+      this.show(`Draft saved at ${clockTime()}.${this.inPlace ? '' : ' Only you can see it.'}`, false)
       this.keepOnReload()
-    } else if (response.redirected) {
+    } else if (response.redirected && !this.inPlace) {
       this.retry(SIGNED_OUT)
-    } else if (response.status >= 500 || response.status === 429) {
+    } else if (response.redirected || response.status >= 500 || response.status === 429) {
       this.retry(OFFLINE)
     } else {
       this.show(REFUSED, true)
@@ -117,9 +120,11 @@ let resubmitting = false
 document.addEventListener('submit', async event => {
   const { target: form, submitter } = event
   if (event.defaultPrevented) return
-  if (!resubmitting && unsaved().some(draft => draft.form !== form)) {
+  // A save in place that arrived after its form would put older answers back.
+  const sending = drafts.find(draft => draft.inPlace && draft.sending)
+  if (!resubmitting && (sending || unsaved().some(draft => draft.form !== form))) {
     event.preventDefault()
-    await saveAll()
+    await (sending?.queue ?? saveAll())
     resubmitting = true
     form.requestSubmit(submitter)
     resubmitting = false

@@ -49,10 +49,13 @@ class PublicReferralIT extends BrowserTest {
     referral.continueTo("family");
     page.goBack();
     assertThat(page.locator("[name='fact-subject-name']")).hasValue("Adult Larch");
+    page.locator("[name='fact-subject-name']").fill("Ada Larch");
+    assertThat(page.locator(".app-draft-status")).containsText("Draft saved");
     page.reload();
-    assertThat(page.locator("[name='fact-subject-name']")).hasValue("Adult Larch");
+    assertThat(page.locator("[name='fact-subject-name']")).hasValue("Ada Larch");
     assertAccessible(page);
-    referral.continueTo("files");
+    referral.continueTo("check");
+    page.getByText("Add a file").click();
     page.locator("#file")
         .setInputFiles(
             new FilePayload(

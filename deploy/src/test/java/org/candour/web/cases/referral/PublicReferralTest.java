@@ -222,7 +222,7 @@ class PublicReferralTest {
     String earlier = desk.sent("A fall.");
     desk.changePolicy("      facts: [", "      by: police\n      facts: [");
 
-    assertThat(html(desk.flow(FormData.empty()).journey().show("you", false)))
+    assertThat(html(desk.flow(FormData.empty()).journey().show("you", false, "")))
         .contains("call 999", "Northshire Police")
         .doesNotContain("Northshire Council", "Another organisation");
     assertThat(refusal(desk.send(desk.answers("A scald."))))
@@ -340,7 +340,7 @@ class PublicReferralTest {
         .contains("cannot take your referral", CONTACT, "A scald.");
     desk.waitDays(1);
     assertThat(desk.mail()).as("five receipts, one task and two warnings of the limit").hasSize(8);
-    assertThat(html(desk.flow(FormData.empty()).channel().pages().start("", false, "")))
+    assertThat(html(desk.flow(FormData.empty()).journey().show("you", false, "")))
         .contains(CONTACT);
     assertThat(inboxPage("mo")).contains("is refusing new referrals");
 

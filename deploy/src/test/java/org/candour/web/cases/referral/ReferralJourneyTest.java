@@ -7,9 +7,12 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.crypto.Secret;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.pathway.Referrer;
@@ -54,11 +57,17 @@ class ReferralJourneyTest {
 
   private String follow(Response response) {
     assertThat(response.getStatus()).isEqualTo(303);
+    String query = Objects.toString(response.getLocation().getQuery(), "");
     return html(
         tab("a")
             .show(
                 response.getLocation().getPath().replaceFirst(".*/", ""),
-                response.getLocation().getQuery() != null));
+                query.contains("errors=true"),
+                query.contains("stage=change") ? "change" : ""));
+  }
+
+  private String show(String tab, String page) {
+    return html(tab(tab).show(page, false, ""));
   }
 
   private void fillIn() {
@@ -100,8 +109,8 @@ class ReferralJourneyTest {
         .contains("Referral received", "Notes.txt")
         .doesNotContain("Map.txt")
         .isEqualTo(post("check", "stage", "send"));
-    assertThat(html(tab("a").show("check", false))).contains("has been sent").doesNotContain("Nia");
-    assertThat(html(tab("b").show("you", false))).contains("Second Tab");
+    assertThat(show("a", "check")).contains("has been sent").doesNotContain("Nia");
+    assertThat(show("b", "you")).contains("Second Tab");
     CaseView view = desk.accept(desk.waiting("mo").items().rows().get(0).row().reference());
     assertThat(Family.of(view.history(), Instant.MAX).members())
         .hasSize(2)
@@ -117,7 +126,7 @@ class ReferralJourneyTest {
 
     assertThat(post("check", "stage", "send"))
         .contains("Our policy changed", "no longer ask", "A fall.");
-    assertThat(html(tab("a").show("happened", false)))
+    assertThat(show("a", "happened"))
         .contains("Add an entry")
         .doesNotContain("name=\"answer-events-1");
     assertThat(post("happened", "go", "entry-1-answer-events"))
@@ -141,16 +150,63 @@ class ReferralJourneyTest {
   }
 
   @Test
+  void returns_from_a_change_to_the_check_page_asking_only_what_is_now_needed() {
+    fillIn();
+
+    assertThat(post("happened", "answer-what-happened", "A fall."))
+        .contains("Check your answers", "people-0?stage=change");
+    assertThat(post("people-0", "stage", "change", "fact-child-name", "Mia Alder"))
+        .contains("Check your answers", "Mia Alder");
+    assertThat(post("family", "stage", "change", "go", "back")).contains("Check your answers");
+    post("relative-2", "relative-2-name", "Una", "relative-2-relationship", "mother");
+    assertThat(post("people-0", "stage", "change", "fact-child-name", "Mia Alder", "go", "add"))
+        .contains("Person 2", "name=\"stage\" value=\"change\"");
+    assertThat(post("people-1", "stage", "change", "relative-1-name", "Oli Alder"))
+        .contains("Select whose relative", "name=\"stage\" value=\"change\"");
+  }
+
+  @Test
+  void saves_an_open_section_as_it_is_typed_but_does_not_bring_back_a_deleted_draft() {
+    FormData typed = FormData.empty().with("go", "save").with("fact-child-name", "Ni");
+    fillIn();
+
+    assertThat(tab("a").post("people-0", typed).getStatus()).isEqualTo(204);
+    assertThat(show("a", "people-0")).contains("value=\"Ni\"", "/static/drafts.js");
+    post("delete");
+    assertThat(tab("a").post("people-0", typed).getStatus()).isEqualTo(409);
+    assertThat(show("a", "people-0")).contains("cannot find these answers");
+  }
+
+  @Test
+  void starts_at_once_if_there_is_one_type_of_review() {
+    Response start = desk.channel(browser, true, Optional.empty()).pages().start("", false, "");
+
+    assertThat(start.getLocation()).hasPath("/public/" + desk.id + "/refer/appraisal");
+    assertThat(show("a", "you"))
+        .contains("call 999", "may not be read today", "Sign in", "01632 960 100")
+        .doesNotContain(">Back<");
+  }
+
+  @Test
+  void is_named_after_the_organisation_that_sent_it() {
+    var sent = desk.send(desk.answers("A fall.").with("agency", "council"));
+    CaseView view = desk.accept(((Outcome.Done<ReferralReceipt>) sent).result().reference());
+
+    assertThat(view.referrals().all().get(0).title())
+        .isEqualTo("Referral from Larch House (Northshire Council)");
+  }
+
+  @Test
   void gives_back_a_page_without_a_cookie_and_can_be_deleted() {
     fillIn();
     ReferralJourney stranger =
         desk.journey(desk.channel(Secret.generate(), false, Optional.empty()), "a");
 
-    assertThat(stranger.show("check", false).getStatus()).isEqualTo(404);
+    assertThat(stranger.show("check", false, "").getStatus()).isEqualTo(404);
     assertThat(html(stranger.post("you", FormData.empty().with(Referrer.NAME, "Al Roe"))))
         .contains("needs a cookie", "01632 960 100", "Al Roe");
     post("delete");
-    assertThat(html(tab("a").show("people-0", false))).contains("cannot find these answers");
+    assertThat(show("a", "people-0")).contains("cannot find these answers");
     assertThat(post("happened", "answer-what-happened", "A scald."))
         .contains("had expired or been deleted", "A scald.");
   }
@@ -161,7 +217,12 @@ class ReferralJourneyTest {
         tab("a").post("you", FormData.empty().with(Referrer.NAME, "Jo").with("go", "back"));
     String from = back.getLocation().getQuery().replace("from=", "");
 
-    assertThat(html(desk.channel(browser, true, Optional.empty()).pages().start("", false, from)))
-        .contains("/appraisal/" + "a".repeat(26) + "/you");
+    assertThat(
+            desk.channel(browser, true, Optional.empty())
+                .pages()
+                .start("", false, from)
+                .getLocation()
+                .getPath())
+        .endsWith("/appraisal/" + "a".repeat(26) + "/you");
   }
 }

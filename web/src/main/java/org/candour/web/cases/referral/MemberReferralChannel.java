@@ -40,6 +40,11 @@ record MemberReferralChannel(Caller caller, CaseService caseService, ListService
   }
 
   @Override
+  public boolean offersChoice() {
+    return ReviewTypeOption.of(caller, startUrl()).size() != 1;
+  }
+
+  @Override
   public Page layout(ReviewType type, String title) {
     return Page.of(caller, type.isAssurance() ? MenuSection.BUSINESS : MenuSection.REFER, title);
   }
@@ -75,10 +80,11 @@ record MemberReferralChannel(Caller caller, CaseService caseService, ListService
 
   @Override
   public Response receipt(ReferralReceipt receipt, String draftUrl) {
+    String home = Urls.of("p", caller.user().partnership().value(), "work");
     return caseService
         .view(caller.user(), receipt.reference())
         .map(view -> ReferralForm.confirmation(view, FlashMessage.REFERRED))
-        .orElseGet(() -> PageResponses.redirectTo(startUrl(), FlashMessage.REFERRED));
+        .orElseGet(() -> PageResponses.redirectTo(home, FlashMessage.REFERRED));
   }
 
   /**

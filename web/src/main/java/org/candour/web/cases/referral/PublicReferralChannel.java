@@ -39,6 +39,16 @@ record PublicReferralChannel(
   }
 
   @Override
+  public boolean offersChoice() {
+    return pages.open().types().size() != 1;
+  }
+
+  @Override
+  public Optional<PublicReferralPages.Guidance> guidance() {
+    return Optional.of(pages.guidance());
+  }
+
+  @Override
   public Page layout(ReviewType type, String title) {
     return Page.plain(title);
   }
@@ -82,7 +92,7 @@ record PublicReferralChannel(
 
   @Override
   public Response receipt(ReferralReceipt receipt, String draftUrl) {
-    return pages.receipt(receipt, draftUrl + "/" + ReferralJourney.DELETE);
+    return pages.receipt(receipt, draftUrl + "/" + ReferralNavigation.DELETE);
   }
 
   /** Sends a whole referral with its files in one request, as release 1.0.0 did. */

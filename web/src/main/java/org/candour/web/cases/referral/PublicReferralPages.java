@@ -28,13 +28,10 @@ public record PublicReferralPages(
     String partnership, OpenReferralForm open, boolean hasMailServer) {
   /** View model of the first question or, without topics, of the choice between types. */
   public record Start(
-      List<Option> topics,
-      List<OptionCard> types,
-      String back,
-      String from,
-      String signIn,
-      String telephone,
-      String warning) {}
+      List<Option> topics, List<OptionCard> types, String back, String from, Guidance guidance) {}
+
+  /** What a visitor is told before any question, on whichever page comes first. */
+  public record Guidance(String signIn, String telephone, String warning) {}
 
   /**
    * View model of the receipt.
@@ -57,7 +54,7 @@ public record PublicReferralPages(
   /** View model of a form that is off, with what had been typed into it. */
   public record Closed(List<AnswerLine> typed, String delete) {}
 
-  /** Asks what the referral is about, and then which review if that leaves a choice. */
+  /** Asks what the referral is about, and then which review, wherever there is a choice. */
   Response start(String about, boolean submitted, String from) {
     List<ReferralTopic> topics = ReferralTopic.offered(open.types());
     Optional<ReferralTopic> chosen =
@@ -66,18 +63,18 @@ public record PublicReferralPages(
         chosen.map(topic -> topic.among(open.types())).orElse(open.types()).stream()
             .map(type -> new OptionCard(type.name(), describe(type), href(type, from)))
             .toList();
-    if (types.size() == 1 && chosen.filter(topic -> topic != ReferralTopic.OTHER).isPresent()) {
+    if (types.size() == 1) {
       return PageResponses.redirectTo(types.get(0).href());
     }
     Start start =
         new Start(
-            chosen.isPresent() ? List.of() : topics.stream().map(ReferralTopic::option).toList(),
+            chosen.isPresent() || topics.size() == 1
+                ? List.of()
+                : topics.stream().map(ReferralTopic::option).toList(),
             types,
             chosen.isPresent() ? url() + (from.isEmpty() ? "" : "?from=" + Urls.encode(from)) : "",
             from,
-            "/sign-in?to=" + Urls.of("p", partnership, "refer"),
-            open.telephone(),
-            open.full() ? "This form cannot take referrals at the moment. " + open.otherWay() : "");
+            guidance());
     FormFlow flow =
         FormFlow.of(
             form ->
@@ -90,6 +87,13 @@ public record PublicReferralPages(
             FormData.empty(),
             List.of(FieldError.input("about", "Select what the referral is about")))
         : flow.show();
+  }
+
+  Guidance guidance() {
+    return new Guidance(
+        "/sign-in?to=" + Urls.of("p", partnership, "refer"),
+        open.telephone(),
+        open.full() ? "This form cannot take referrals at the moment. " + open.otherWay() : "");
   }
 
   /** Choosing the same type again returns to the draft from which the visitor went back. */

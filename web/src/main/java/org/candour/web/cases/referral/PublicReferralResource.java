@@ -86,9 +86,10 @@ public class PublicReferralResource extends AbstractController {
       @PathParam("type") String type,
       @PathParam("draft") String draft,
       @PathParam("section") String section,
-      @QueryParam("errors") boolean errors) {
+      @QueryParam("errors") boolean errors,
+      @QueryParam("stage") @DefaultValue("") String stage) {
     return respond(
-        type, draft, FormData.empty(), (channel, journey) -> journey.show(section, errors));
+        type, draft, FormData.empty(), (channel, journey) -> journey.show(section, errors, stage));
   }
 
   @POST
@@ -101,7 +102,7 @@ public class PublicReferralResource extends AbstractController {
       @PathParam("draft") String draft,
       @PathParam("section") String section,
       FormData data) {
-    if (section.equals(ReferralJourney.DELETE)) {
+    if (section.equals(ReferralNavigation.DELETE)) {
       // This must work even if the form has been turned off.
       secret().ifPresent(secret -> drafts.discard(visitor(secret), draft));
     }
@@ -186,7 +187,7 @@ public class PublicReferralResource extends AbstractController {
           saved.isEmpty()
               ? ""
               : ReferralUrls.publicForm(partnership)
-                  + Urls.of(typeId, draft, ReferralJourney.DELETE));
+                  + Urls.of(typeId, draft, ReferralNavigation.DELETE));
     }
     OpenReferralForm open = form.orElseThrow();
     Secret secret = sent.orElseGet(Secret::generate);

@@ -27,6 +27,7 @@ import org.candour.web.common.form.Question;
  */
 public record ReferralAnswersPage(
     ReferralFrame frame,
+    String back,
     List<Problem> problems,
     boolean policyChanged,
     List<AnswerLine> withdrawn,
@@ -53,8 +54,10 @@ public record ReferralAnswersPage(
             .collect(Collectors.toSet());
     String policy = outline.data().text(ReferralEdits.POLICY);
     boolean changed = !policy.isEmpty() && !policy.equals(frame.policy());
+    List<ReferralStep> path = outline.mainPath();
     return new ReferralAnswersPage(
         frame,
+        frame.url() + "/" + path.get(path.size() - 1).slug(),
         errors.stream().map(error -> problem(frame, outline, error)).toList(),
         changed,
         asTyped(ReferralEdits.without(outline.data(), asked::contains)),
@@ -90,8 +93,7 @@ public record ReferralAnswersPage(
                     outline.title(step),
                     frame.url()
                         + "/"
-                        + step.slug()
-                        + ReferralJourney.WITH_ERRORS
+                        + ReferralNavigation.linkWithErrors(step, true)
                         + "#"
                         + error.control(),
                     error.reason()))
@@ -103,7 +105,7 @@ public record ReferralAnswersPage(
         outline.steps().stream().filter(step -> outline.parent(step).section() == section).toList();
     return new Part(
         section.title(),
-        frame.url() + "/" + steps.get(0).slug(),
+        frame.url() + "/" + ReferralNavigation.link(steps.get(0), true),
         steps.stream().flatMap(step -> lines(outline, step)).toList());
   }
 

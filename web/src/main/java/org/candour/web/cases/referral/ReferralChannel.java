@@ -2,6 +2,7 @@ package org.candour.web.cases.referral;
 
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.cases.referral.DraftOwner;
 import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.cases.referral.ReferralReceipt;
@@ -17,6 +18,13 @@ sealed interface ReferralChannel permits PublicReferralChannel, MemberReferralCh
 
   /** Returns the URL of the page on which the type of review is chosen. */
   String startUrl();
+
+  /** Whether that page is shown, which it is not if there is only one type. */
+  boolean offersChoice();
+
+  default Optional<PublicReferralPages.Guidance> guidance() {
+    return Optional.empty();
+  }
 
   Page layout(ReviewType type, String title);
 

@@ -73,10 +73,14 @@ public class ReferralController extends AbstractController {
                                             draft.until().minus(channel.owner().retention())),
                                     channel.startUrl() + Urls.of(type.id(), draft.id()))))
             .toList();
+    List<ReviewTypeOption> types = ReviewTypeOption.of(caller, channel.startUrl());
+    if (types.size() == 1 && unsent.isEmpty()) {
+      return PageResponses.redirectTo(types.get(0).href());
+    }
     return PageResponses.show(
         "cases/referral/types.vm",
         Page.of(caller, MenuSection.REFER, "Refer a case"),
-        new ReviewTypeChoicePage("", "", ReviewTypeOption.of(caller, channel.startUrl()), unsent));
+        new ReviewTypeChoicePage("", "", types, unsent));
   }
 
   @GET
@@ -91,8 +95,9 @@ public class ReferralController extends AbstractController {
       @PathParam("type") String type,
       @PathParam("draft") String draft,
       @PathParam("section") String section,
-      @QueryParam("errors") boolean errors) {
-    return respond(type, draft, FormData.empty(), journey -> journey.show(section, errors));
+      @QueryParam("errors") boolean errors,
+      @QueryParam("stage") @DefaultValue("") String stage) {
+    return respond(type, draft, FormData.empty(), journey -> journey.show(section, errors, stage));
   }
 
   @POST

@@ -1,6 +1,7 @@
 package org.candour.web.cases.referral;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.FileSize;
 import org.candour.application.cases.files.ReferralFileStore;
@@ -14,6 +15,9 @@ import org.candour.domain.rule.Plural;
  * @param policy the version of the policy in force
  * @param kept how long unsent answers are kept
  * @param largestFile in bytes
+ * @param afterChoice whether a choice of review type came first. If not, the first section is the
+ *     start
+ * @param guidance what a visitor is told at the start
  */
 public record ReferralFrame(
     boolean signedIn,
@@ -22,7 +26,9 @@ public record ReferralFrame(
     String policy,
     String kept,
     List<File> files,
-    long largestFile) {
+    long largestFile,
+    boolean afterChoice,
+    Optional<PublicReferralPages.Guidance> guidance) {
   /** A file that is held with the draft. */
   public record File(String id, String name, String size) {}
 

@@ -1,5 +1,9 @@
 package org.candour.web.cases.referral;
 
+import static org.candour.web.cases.referral.ReferralNavigation.CHANGE;
+import static org.candour.web.cases.referral.ReferralNavigation.CHECK;
+import static org.candour.web.cases.referral.ReferralNavigation.DELETE;
+
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
@@ -8,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +25,6 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.http.RateLimit;
 import org.candour.web.cases.links.CaseLinkControls;
-import org.candour.web.cases.referral.ReferralStep.Kind;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -46,13 +48,15 @@ record ReferralJourney(
     ReferralForm blank,
     String id,
     Instant now) {
-  static final String WITH_ERRORS = "?errors=true";
+
   static final String ID = "[a-z0-9]{26}";
-  static final String DELETE = "delete";
-  private static final String CHECK = "check";
+
   private static final String RECEIPT = "receipt";
   private static final String DELETED = "deleted";
   private static final String REMOVE_FILE = "remove-file-";
+
+  /** What {@code drafts.js} sends in place of a button, to save a visitor's page as it is typed. */
+  private static final String AS_TYPED = "save";
 
   ReferralJourney {
     if (!id.matches(ID)) {
@@ -64,7 +68,7 @@ record ReferralJourney(
     return redirect(ReferralStep.YOU.slug());
   }
 
-  Response show(String page, boolean withErrors) {
+  Response show(String page, boolean withErrors, String stage) {
     Optional<ReferralDraft> draft = find();
     Optional<ReferralReceipt> receipt = draft.flatMap(ReferralDraft::receipt);
     if (receipt.isPresent()) {
@@ -99,7 +103,7 @@ record ReferralJourney(
     if (withErrors) {
       errors.addAll(outline.errors(step, now));
     }
-    return shown(section(draft, outline, step), outline, errors);
+    return shown(section(draft, outline, step, stage), outline, errors);
   }
 
   private Response check(
@@ -154,6 +158,11 @@ record ReferralJourney(
 
   private Response savePage(Optional<ReferralDraft> draft, ReferralStep step, FormData posted) {
     String button = posted.text(ReferralEdits.GO);
+    boolean expired = draft.isEmpty() && !step.equals(ReferralStep.YOU);
+    if (expired && button.equals(AS_TYPED)) {
+      // Only a button's answer can say that the earlier pages have gone.
+      return Response.status(Response.Status.CONFLICT).build();
+    }
     UnaryOperator<FormData> change =
         stored -> {
           ReferralEdits edits = new ReferralEdits(outline(stored));
@@ -168,9 +177,9 @@ record ReferralJourney(
     if (!unsaved.isEmpty()) {
       ReferralOutline typed =
           outline(new ReferralEdits(outline(answers(draft))).save(step, posted));
-      return section(draft, typed, step).reject(typed.data(), unsaved);
+      return section(draft, typed, step, posted.text("stage")).reject(typed.data(), unsaved);
     }
-    if (draft.isEmpty() && !step.equals(ReferralStep.YOU)) {
+    if (expired) {
       return refuse(
           step.slug(),
           List.of(
@@ -178,40 +187,19 @@ record ReferralJourney(
                   "",
                   "We have saved this page, but your earlier answers and files had expired or been deleted. Go back and enter them again")));
     }
-    return FormFlow.endingDraft(follow(button, step, outline(change.apply(answers(draft)))));
-  }
-
-  /**
-   * Goes where a button leads. Only going forward needs valid answers. Adding another goes forward
-   * from a person or entry, but on the family's page it is the way to answer.
-   */
-  private Response follow(String button, ReferralStep step, ReferralOutline outline) {
-    boolean forward =
-        Set.of("", "next").contains(button) || (button.equals("add") && step.kind() != Kind.FAMILY);
-    if (forward && !outline.errors(step, now).isEmpty()) {
-      return redirect(step.slug() + WITH_ERRORS);
+    if (button.equals(AS_TYPED)) {
+      return Response.noContent().build();
     }
-    return switch (button) {
-      case "", "next" -> redirect(outline.after(step).map(ReferralStep::slug).orElse(CHECK));
-      case "back" ->
-          outline
-              .before(step)
-              .map(earlier -> redirect(earlier.slug()))
-              .orElseGet(
-                  () ->
-                      PageResponses.redirectTo(
-                          channel.startUrl() + "?from=" + blank.type().id() + "/" + id));
-      case "add" -> redirect(another(step, outline).orElseGet(() -> outline.parent(step)).slug());
-      case "remove" -> redirect(outline.parent(step).slug());
-      case DELETE -> redirect(DELETE);
-      default -> redirect(ReferralStep.parse(button).orElse(step).slug());
-    };
+    var navigation =
+        new ReferralNavigation(
+            outline(change.apply(answers(draft))), posted.is("stage", CHANGE), now);
+    return FormFlow.endingDraft(follow(navigation, button, step));
   }
 
-  private static Optional<ReferralStep> another(ReferralStep step, ReferralOutline outline) {
-    return step.kind() == Kind.ENTRY
-        ? outline.list(step).flatMap(list -> list.newEntry(outline.data()))
-        : outline.newPerson(step.kind() == Kind.PEOPLE ? Kind.PEOPLE : Kind.RELATIVE);
+  private Response follow(ReferralNavigation navigation, String button, ReferralStep step) {
+    String start = channel.startUrl() + "?from=" + blank.type().id() + "/" + id;
+    return PageResponses.redirectTo(
+        navigation.follow(button, step).map(page -> url() + "/" + page).orElse(start));
   }
 
   /** Holds any file that was selected, whichever button was pressed. */
@@ -232,7 +220,8 @@ record ReferralJourney(
       return refuseFile("Select a file to upload");
     }
     return errors.isEmpty()
-        ? follow(button, ReferralStep.FILES, outline(answers(draft)))
+        ? follow(
+            new ReferralNavigation(outline(answers(draft)), false, now), button, ReferralStep.FILES)
         : refuse(ReferralStep.FILES.slug(), errors);
   }
 
@@ -329,7 +318,7 @@ record ReferralJourney(
 
   private Response refuse(String page, List<FieldError> errors) {
     if (save(stored -> ReferralRefusals.with(stored, errors)).isEmpty()) {
-      return redirect(page + WITH_ERRORS);
+      return redirect(page + "?errors=true");
     }
     return notice(
         422,
@@ -360,13 +349,14 @@ record ReferralJourney(
   }
 
   private FormFlow section(
-      Optional<ReferralDraft> draft, ReferralOutline outline, ReferralStep step) {
+      Optional<ReferralDraft> draft, ReferralOutline outline, ReferralStep step, String stage) {
     return FormFlow.of(
         form ->
             new FormPage(
                 "cases/referral/section.vm",
                 layout(step.section().heading()),
-                ReferralSectionPage.of(frame(draft), outline, step, form.errors())));
+                ReferralSectionPage.of(
+                    frame(draft), outline, step, stage.equals(CHANGE), form.errors())));
   }
 
   private FormPage answersPage(
@@ -388,7 +378,9 @@ record ReferralJourney(
         version(),
         kept(),
         draft.map(ReferralFrame::filesOf).orElse(List.of()),
-        drafts.largestFile(channel.owner()));
+        drafts.largestFile(channel.owner()),
+        channel.offersChoice(),
+        channel.guidance());
   }
 
   private String kept() {

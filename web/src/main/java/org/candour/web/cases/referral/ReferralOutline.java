@@ -105,12 +105,14 @@ final class ReferralOutline {
     return List.copyOf(pages.keySet());
   }
 
+  /** Returns the pages that Continue leads through, before the check page. */
+  List<ReferralStep> mainPath() {
+    return steps().stream().filter(ReferralStep::isOnMainPath).toList();
+  }
+
+  /** The files are the last section, which is on the check page. */
   List<ReferralSection> sections() {
-    return steps().stream()
-        .filter(ReferralStep::isOnMainPath)
-        .map(ReferralStep::section)
-        .distinct()
-        .toList();
+    return steps().stream().map(step -> parent(step).section()).distinct().toList();
   }
 
   /** Whether there is such a page, counting those for a person or entry that is not yet added. */
@@ -204,6 +206,10 @@ final class ReferralOutline {
     return names.collect(Collectors.toSet());
   }
 
+  boolean hasAnswers(ReferralStep step) {
+    return inputs(step).stream().anyMatch(data().fields()::containsKey);
+  }
+
   Optional<ReferralStep> stepOf(String control) {
     return steps().stream().filter(step -> inputs(step).contains(control)).findFirst();
   }
@@ -216,23 +222,6 @@ final class ReferralOutline {
       case ENTRY -> stepOf(step.list()).orElse(ReferralStep.YOU);
       default -> step;
     };
-  }
-
-  /** Returns the page that Continue leads to; empty after the last. */
-  Optional<ReferralStep> after(ReferralStep step) {
-    return step.isOnMainPath() || step.kind() == Kind.PEOPLE
-        ? along(parent(step), 1)
-        : Optional.of(parent(step));
-  }
-
-  Optional<ReferralStep> before(ReferralStep step) {
-    return step.isOnMainPath() ? along(step, -1) : Optional.of(parent(step));
-  }
-
-  private Optional<ReferralStep> along(ReferralStep step, int distance) {
-    List<ReferralStep> path = steps().stream().filter(ReferralStep::isOnMainPath).toList();
-    int index = path.indexOf(step) + distance;
-    return index >= 0 && index < path.size() ? Optional.of(path.get(index)) : Optional.empty();
   }
 
   /** Returns every error in the answers. */

@@ -16,6 +16,7 @@ import org.candour.web.common.form.Question;
  * View model of one page of a referral.
  *
  * @param kind what it asks for, as in its URL
+ * @param changing whether it returns to the check page
  * @param folded the section's other people, one to a line
  * @param item the heading of the person or entry that is open; empty if none is
  * @param add the text of the button that adds another; empty if there is none
@@ -26,6 +27,7 @@ public record ReferralSectionPage(
     ReferralFrame frame,
     String slug,
     String kind,
+    boolean changing,
     String caption,
     String heading,
     List<Line> folded,
@@ -53,7 +55,11 @@ public record ReferralSectionPage(
       Question question, String widget, List<Line> entries, String newEntry, List<String> deaths) {}
 
   static ReferralSectionPage of(
-      ReferralFrame frame, ReferralOutline outline, ReferralStep step, List<FieldError> errors) {
+      ReferralFrame frame,
+      ReferralOutline outline,
+      ReferralStep step,
+      boolean changing,
+      List<FieldError> errors) {
     List<ReferralSection> sections = outline.sections();
     DateWarnings dates = outline.form().dateWarnings();
     boolean full =
@@ -63,6 +69,7 @@ public record ReferralSectionPage(
         frame,
         step.slug(),
         step.kind().name().toLowerCase(Locale.ROOT),
+        changing,
         "Section " + (sections.indexOf(step.section()) + 1) + " of " + sections.size(),
         step.section().heading(),
         folded(outline, step),
@@ -125,9 +132,8 @@ public record ReferralSectionPage(
     if (step.kind() != Kind.DETAILS) {
       return new Line(person.description(), "", "Change", step.slug());
     }
-    boolean answered = outline.inputs(step).stream().anyMatch(outline.data().fields()::containsKey);
-    return new Line(
-        person.name(), "Address and other details", answered ? "Change" : "Add", step.slug());
+    String button = outline.hasAnswers(step) ? "Change" : "Add";
+    return new Line(person.name(), "Address and other details", button, step.slug());
   }
 
   private static Input input(

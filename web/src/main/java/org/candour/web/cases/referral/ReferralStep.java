@@ -72,7 +72,7 @@ record ReferralStep(Kind kind, int number, String list) {
 
   /** Whether Continue and Back lead to it. The other pages are opened from a list. */
   boolean isOnMainPath() {
-    return kind == Kind.HAPPENED || (number == 0 && kind != Kind.DETAILS);
+    return kind == Kind.HAPPENED || (number == 0 && kind != Kind.DETAILS && kind != Kind.FILES);
   }
 
   /** Returns the prefix of an entry's controls. */

@@ -46,6 +46,9 @@ import org.jsoup.nodes.Element;
  */
 record DraftForm(EditForm form, String idPrefix) {
 
+  /** The attribute of a form that saves drafts even without a long-text control. */
+  static final String ALWAYS = "data-always-drafted";
+
   /** Hidden fields that can differ between two showings of the same form. */
   private static final Set<String> NOT_IDENTIFYING =
       Set.of(
@@ -70,7 +73,7 @@ record DraftForm(EditForm form, String idPrefix) {
   static List<DraftForm> in(String page, String url) {
     List<DraftForm> forms = new ArrayList<>();
     Map<String, Integer> occurrences = new HashMap<>();
-    for (EditForm form : EditForm.withTextAreaIn(page)) {
+    for (EditForm form : EditForm.draftableIn(page)) {
       if (savesDrafts(form.element())) {
         String identity = identity(form.element(), url);
         String hash =
@@ -86,7 +89,7 @@ record DraftForm(EditForm form, String idPrefix) {
   /** A form that already has a token is passing on the answers of another. */
   private static boolean savesDrafts(Element form) {
     return form.is("[method=post]:not([enctype], [data-draft=false])")
-        && form.selectFirst("textarea:not([name=why], [form])") != null
+        && (form.hasAttr(ALWAYS) || form.selectFirst("textarea:not([name=why], [form])") != null)
         && form.selectFirst("input[name=" + RawPostedForm.TOKEN + "]") != null
         && form.selectFirst("input[name=" + DraftToken.FIELD + "]") == null;
   }
@@ -176,7 +179,7 @@ record DraftForm(EditForm form, String idPrefix) {
   }
 
   private static EditForm filled(String html, Map<String, List<String>> fields) {
-    return EditForm.withTextAreaIn(RefilledForm.ofFields(html, fields).page()).get(0);
+    return EditForm.draftableIn(RefilledForm.ofFields(html, fields).page()).get(0);
   }
 
   private static boolean differs(

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.candour.application.cases.referral.SentReferral;
@@ -48,7 +49,9 @@ class ReferralSectionsTest {
           "6",
           "30 days",
           List.of(),
-          1);
+          1,
+          true,
+          Optional.empty());
 
   private static CasePageFixture fixture(String type) {
     return CasePageFixture.all()
@@ -99,7 +102,7 @@ class ReferralSectionsTest {
             : new FormPage(
                 "cases/referral/section.vm",
                 layout,
-                ReferralSectionPage.of(FRAME, outline, step(slug), errors));
+                ReferralSectionPage.of(FRAME, outline, step(slug), false, errors));
     return TestPageRenderer.html(FormFlow.of(form -> page).reject(outline.data(), errors));
   }
 
