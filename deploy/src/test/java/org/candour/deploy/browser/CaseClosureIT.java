@@ -23,10 +23,7 @@ class CaseClosureIT extends BrowserTest {
           "seriously-harmed", "yes",
           "looked-after", "no");
 
-  /**
-   * Refers a case for the named child. Names must differ, because an identical referral leads to
-   * the existing case.
-   */
+  /** Refers a case for the named child. */
   private static String referred(BrowserUser v, String child) {
     Map<String, String> facts = new LinkedHashMap<>(FACTS);
     facts.put("child-name", child);

@@ -155,7 +155,8 @@ final class CanaryRoutes {
     if (path.contains("/scrutiny/audits/") && (name.equals("reference") || name.equals("place"))) {
       return name.equals("place") ? List.of("1") : subject.ids("scrutiny audit");
     }
-    if (path.contains("/refer/") && (name.equals("draft") || name.equals("section"))) {
+    if (path.matches(".*/(refer|reviews/open)/.*")
+        && (name.equals("draft") || name.equals("section"))) {
       return List.of(name.equals("draft") ? "0".repeat(26) : "you");
     }
     if (path.contains("{referral}") && name.equals("file")) {

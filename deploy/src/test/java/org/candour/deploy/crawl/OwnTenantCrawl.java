@@ -306,6 +306,9 @@ final class OwnTenantCrawl {
     if (route.endsWith("/refer/{type}")) {
       return redirected("(/p/[^/]+/refer/[^/]+)/.*", "$1");
     }
+    if (route.endsWith("/reviews/open/{type}")) {
+      return redirected("(/p/.*/reviews/open/[^/]+)/.*", "$1");
+    }
     if (route.endsWith("/refer/{type}/{draft}/upload")) {
       return redirected("(/p/[^/]+/refer/.*)/you$", "$1/upload")
           .map(form -> new ScrapedForm(form.action(), form.fields(), form.from(), true));

@@ -292,6 +292,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("/refer/:section", "you");
     all.put("/refer/:draft", "0".repeat(26));
     all.put("/refer:errors", "true");
+    all.put("/reviews/open/:section", "you");
+    all.put("/reviews/open/:errors", "true");
     all.put("/refer:go", "next");
     all.put("/refer:about", "adult");
     all.put("sections", "analysis");

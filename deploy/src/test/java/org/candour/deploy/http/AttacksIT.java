@@ -179,10 +179,16 @@ class AttacksIT extends AbstractHttpTestCase {
   void a_tenant_role_or_status_that_is_posted_to_a_page_is_ignored() {
     RawHttpUser team = businessUnit();
     String form = "/p/mk-together/refer/child-rapid-review";
-    formAt(team, form);
+    String you = team.get(form).header("Location").orElseThrow();
+    Matcher policy =
+        Pattern.compile("name=\"policy\" value=\"(\\d+)").matcher(team.get(you).body());
+    assertTrue(policy.find());
+    team.post(you, "agency", "mkcc");
     RawHttpResponse made =
         team.post(
-            form,
+            you.replaceFirst("you$", "check"),
+            "policy",
+            policy.group(1),
             "agency",
             "mkcc",
             "fact-subject",

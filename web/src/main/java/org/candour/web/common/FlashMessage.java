@@ -28,8 +28,6 @@ public enum FlashMessage {
       "Your conflict of interest has been recorded. You can no longer see that referral."),
   REFERRAL_FORM_ON("The public referral form is on."),
   REFERRAL_FORM_OFF("The public referral form is off."),
-  SENT_BEFORE(
-      "You have already sent this referral today, so we have not created a second case. To refer a different case, change at least one answer."),
   RECORDED("Your changes have been recorded."),
   RESPONSE_RECORDED("Your response has been recorded. The group has not decided yet."),
   NOT_COUNTED(

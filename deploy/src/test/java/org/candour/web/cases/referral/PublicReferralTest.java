@@ -582,10 +582,11 @@ class PublicReferralTest {
   void can_be_entered_for_an_unlisted_organisation_by_the_business_unit_only() {
     Caller manager = desk.casework.partnerships().caller(desk.user("mo")).orElseThrow();
     ReferralForm form =
-        ReferralForm.of(
+        new ReferralForm(
             manager.framework().pathway("appraisal").orElseThrow(),
             manager,
-            desk.answers("A fall."));
+            desk.answers("A fall."),
+            Optional.empty());
     assertThat(form.errors()).isEmpty();
 
     CaseView view =

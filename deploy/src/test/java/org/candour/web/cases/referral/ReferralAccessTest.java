@@ -328,7 +328,11 @@ class ReferralAccessTest {
   private CaseView refer(String person, FormData answers) {
     Caller caller = desk.casework.partnerships().caller(desk.user(person)).orElseThrow();
     ReferralForm form =
-        ReferralForm.of(caller.framework().pathway("appraisal").orElseThrow(), caller, answers);
+        new ReferralForm(
+            caller.framework().pathway("appraisal").orElseThrow(),
+            caller,
+            answers,
+            Optional.empty());
     return done(desk.casework.cases().refer(caller.user(), form.command(), CommandOptions.now()));
   }
 

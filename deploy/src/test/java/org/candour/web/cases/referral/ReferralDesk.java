@@ -219,6 +219,7 @@ final class ReferralDesk {
   PublicReferralChannel channel(Secret browser, boolean hasCookie, Optional<Duration> wait) {
     return new PublicReferralChannel(
         form,
+        drafts,
         new PublicReferralPages(id, form.form(id).orElseThrow(), true),
         new DraftOwner.Visitor(partnership, browser),
         hasCookie,
@@ -228,7 +229,6 @@ final class ReferralDesk {
   ReferralJourney journey(PublicReferralChannel channel, String tab) {
     Framework framework = channel.pages().open().framework();
     return new ReferralJourney(
-        drafts,
         channel,
         ReferralForm.forPublic(
             framework.pathway("appraisal").orElseThrow(), framework, FormData.empty()),

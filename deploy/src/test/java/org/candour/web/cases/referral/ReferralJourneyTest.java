@@ -1,21 +1,29 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
 import static org.candour.web.cases.referral.PublicReferralTest.html;
 
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.cases.referral.ReferralReceipt;
-import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.store.notes.FormDraftRow;
+import org.candour.application.people.auth.FormDraftService;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.common.form.FormData;
@@ -26,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
-@DisplayName("A public referral that is filled in section by section")
+@DisplayName("A referral that is filled in section by section")
 class ReferralJourneyTest {
   private static InstallationFixture installation;
   private final ReferralDesk desk = new ReferralDesk(installation);
@@ -190,10 +198,67 @@ class ReferralJourneyTest {
   @Test
   void is_named_after_the_organisation_that_sent_it() {
     var sent = desk.send(desk.answers("A fall.").with("agency", "council"));
-    CaseView view = desk.accept(((Outcome.Done<ReferralReceipt>) sent).result().reference());
+    CaseView view = desk.accept(done(sent).reference());
 
     assertThat(view.referrals().all().get(0).title())
         .isEqualTo("Referral from Larch House (Northshire Council)");
+  }
+
+  @Test
+  void opens_another_review_from_a_draft_of_release_1_1_without_dropping_an_answer_unseen() {
+    CaseView view =
+        desk.accept(
+            done(desk.send(
+                    ReferralEdits.without(
+                        desk.answers("A fall."), name -> name.startsWith("fact-born"))))
+                .reference());
+    FormDraftService caseDrafts = desk.casework.formDrafts();
+    String url = "/p/" + desk.id + "/cases/" + view.reference() + "/reviews/open/appraisal";
+    caseDrafts.save(
+        desk.user("mo"),
+        new FormDraftService.Window("d-" + "0".repeat(24), "", ""),
+        new FormDraftService.Topic.OfCase(view.reference()),
+        new FormDraftRow.Content(
+            url,
+            "Open",
+            Map.of("answer-what-happened", List.of("A burn."), "fact-born-year", List.of("2018"))));
+    FormData send = FormData.empty().with("policy", "1").with("stage", "send");
+
+    assertThat(another(view).begin().getLocation()).hasPath(url + "/you");
+    assertThat(another(view).post("you", FormData.empty().with("agency", "police")).getLocation())
+        .hasPath(url + "/happened");
+    Map<String, Value> born =
+        Map.of("born", new Value.Moment(new OnDate(LocalDate.of(2019, 6, 1))));
+    done(
+        desk.casework
+            .cases()
+            .execute(
+                desk.user("sam"),
+                view.reference(),
+                new ReviewCommand.RecordFacts(born),
+                CommandOptions.now()));
+    assertThat(another(view).post("check", send.with("shown", "0")).getLocation())
+        .hasPath(url + "/check");
+    assertThat(another(view).post("check", send.with("shown", "1")).getLocation())
+        .hasQuery("done=opened");
+    assertThat(current(view).assessment().facts().of("born").open()).isEqualTo(born.get("born"));
+    assertThat(current(view).referrals().all().get(1).answers())
+        .containsEntry("what-happened", new Value.Text("A burn."));
+    assertThat(caseDrafts.of(desk.user("mo"), id -> true)).isEmpty();
+  }
+
+  private CaseView current(CaseView view) {
+    return desk.casework.cases().view(desk.user("mo"), view.reference()).orElseThrow();
+  }
+
+  private ReferralJourney another(CaseView earlier) {
+    CaseView view = current(earlier);
+    return new ReferralJourney(
+        new AnotherReviewChannel(
+            view, desk.drafts, desk.casework.formDrafts(), desk.casework.cases()),
+        ReferralForm.blank("appraisal", view.caller(), Optional.of(view)),
+        "a".repeat(26),
+        ReferralDesk.START);
   }
 
   @Test

@@ -15,7 +15,6 @@ import org.candour.application.work.worklist.ListService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
-import org.candour.http.RateLimit;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.FlashMessage;
@@ -24,10 +23,10 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 
 /** A referral by someone who is signed in, which opens a case at once. */
-record MemberReferralChannel(Caller caller, CaseService caseService, ListService listService)
+record MemberReferralChannel(
+    Caller caller, ReferralDraftService drafts, CaseService caseService, ListService listService)
     implements ReferralChannel {
   @Override
   public DraftOwner.Member owner() {
@@ -50,32 +49,24 @@ record MemberReferralChannel(Caller caller, CaseService caseService, ListService
   }
 
   @Override
-  public List<FieldError> obstacles() {
-    return List.of();
-  }
-
-  @Override
-  public List<FieldError> take(RateLimit limit) {
-    return List.of();
-  }
-
-  @Override
-  public Outcome<ReferralCheckPage.Warnings> check(ReferralForm form) {
+  public Outcome<ReferralWarnings> check(ReferralForm form) {
     return new Outcome.Done<>(
-        new ReferralCheckPage.Warnings(
+        new ReferralWarnings(
             earlierReferrals(form),
             caseService.nationalDeadline(
                 caller.user(), form.command(), CommandOptionFields.options(form.formData()))));
   }
 
   @Override
-  public Outcome<ReferralReceipt> send(ReferralDraftService drafts, String id, ReferralForm form) {
-    return drafts.send(
-        owner(),
-        id,
-        form.command(),
-        CaseLinkControls.inReferral(form.formData()),
-        CommandOptionFields.options(form.formData()));
+  public Outcome<Response> send(String id, ReferralForm form) {
+    return drafts
+        .send(
+            owner(),
+            id,
+            form.command(),
+            CaseLinkControls.inReferral(form.formData()),
+            CommandOptionFields.options(form.formData()))
+        .map(sent -> receipt(sent, draftUrl(form.type(), id)));
   }
 
   @Override
@@ -91,7 +82,7 @@ record MemberReferralChannel(Caller caller, CaseService caseService, ListService
    * Finds earlier referrals that seem to concern the same person, among the cases that the caller
    * can access.
    */
-  private List<ReferralCheckPage.EarlierReferral> earlierReferrals(ReferralForm form) {
+  private List<ReferralWarnings.EarlierReferral> earlierReferrals(ReferralForm form) {
     List<Map<String, Value>> relatives =
         form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
     return listService
@@ -102,7 +93,7 @@ record MemberReferralChannel(Caller caller, CaseService caseService, ListService
         .stream()
         .map(
             row ->
-                new ReferralCheckPage.EarlierReferral(
+                new ReferralWarnings.EarlierReferral(
                     row.reference(),
                     CaseHeader.url(caller, row.reference()),
                     LondonTime.format(row.received().day()),

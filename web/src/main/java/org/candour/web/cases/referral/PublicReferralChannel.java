@@ -16,6 +16,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
 import org.candour.http.RateLimit;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -28,6 +29,7 @@ import org.candour.web.common.form.FormFlow;
  */
 record PublicReferralChannel(
     PublicReferralService service,
+    ReferralDraftService drafts,
     PublicReferralPages pages,
     DraftOwner.Visitor owner,
     boolean hasCookie,
@@ -79,15 +81,14 @@ record PublicReferralChannel(
   }
 
   @Override
-  public Outcome<ReferralCheckPage.Warnings> check(ReferralForm form) {
-    return service
-        .check(pages.partnership(), form.command())
-        .map(valid -> ReferralCheckPage.Warnings.NONE);
+  public Outcome<ReferralWarnings> check(ReferralForm form) {
+    return service.check(pages.partnership(), form.command()).map(valid -> ReferralWarnings.NONE);
   }
 
   @Override
-  public Outcome<ReferralReceipt> send(ReferralDraftService drafts, String id, ReferralForm form) {
-    return drafts.send(owner, id, form.command());
+  public Outcome<Response> send(String id, ReferralForm form) {
+    String receipt = draftUrl(form.type(), id) + "/" + ReferralJourney.RECEIPT;
+    return drafts.send(owner, id, form.command()).map(sent -> PageResponses.redirectTo(receipt));
   }
 
   @Override

@@ -194,13 +194,13 @@ public class PublicReferralResource extends AbstractController {
     var channel =
         new PublicReferralChannel(
             referrals,
+            drafts,
             pages(open),
             visitor(secret),
             sent.isPresent(),
             limit -> limiter.wait(limit, request));
     var journey =
         new ReferralJourney(
-            drafts,
             channel,
             ReferralForm.forPublic(type.get(), open.framework(), FormData.empty()),
             draft,

@@ -5,25 +5,29 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.family.FamilyFields;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.referral.ReferralStep.Kind;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
 
 /**
- * View model of the page on which a new referral is checked and sent.
+ * View model of the page on which a referral is checked and sent.
  *
- * @param withdrawn the answers whose questions the policy no longer asks
+ * @param withdrawn the answers whose questions the policy no longer asks, or the case now answers
  */
 public record ReferralAnswersPage(
     ReferralFrame frame,
@@ -32,8 +36,15 @@ public record ReferralAnswersPage(
     boolean policyChanged,
     List<AnswerLine> withdrawn,
     List<String> cautions,
-    ReferralCheckPage.Warnings warnings,
+    ReferralWarnings warnings,
     List<Part> parts) {
+  private static final String NOT_SAVED =
+      "Your answer will not be saved, because this question does not apply to this referral.";
+
+  private static final Control<EventTime> RECEIVED =
+      Control.dateTime("happened", "The date it happened")
+          .onlyIf(data -> data.is("basis", "report"));
+
   /** An error, with a link to the page on which to put it right if there is one. */
   public record Problem(String where, String href, ReasonView reason) {}
 
@@ -47,11 +58,7 @@ public record ReferralAnswersPage(
       ReferralFrame frame,
       ReferralOutline outline,
       List<FieldError> errors,
-      ReferralCheckPage.Warnings warnings) {
-    Set<String> asked =
-        outline.steps().stream()
-            .flatMap(step -> outline.inputs(step).stream())
-            .collect(Collectors.toSet());
+      ReferralWarnings warnings) {
     String policy = outline.data().text(ReferralEdits.POLICY);
     boolean changed = !policy.isEmpty() && !policy.equals(frame.policy());
     List<ReferralStep> path = outline.mainPath();
@@ -60,13 +67,34 @@ public record ReferralAnswersPage(
         frame.url() + "/" + path.get(path.size() - 1).slug(),
         errors.stream().map(error -> problem(frame, outline, error)).toList(),
         changed,
-        asTyped(ReferralEdits.without(outline.data(), asked::contains)),
+        withdrawn(outline),
         outline.form().cautions(),
         warnings,
-        outline.sections().stream()
-            .filter(section -> section != ReferralSection.FILES)
-            .map(section -> part(frame, outline, section))
+        Stream.concat(
+                outline.sections().stream()
+                    .filter(section -> section != ReferralSection.FILES)
+                    .map(section -> part(frame, outline, section)),
+                known(outline.form()).stream())
             .toList());
+  }
+
+  static List<AnswerLine> withdrawn(ReferralOutline outline) {
+    Set<String> asked =
+        outline.steps().stream()
+            .flatMap(step -> outline.inputs(step).stream())
+            .collect(Collectors.toSet());
+    return asTyped(ReferralEdits.without(outline.data(), asked::contains));
+  }
+
+  private static Optional<Part> known(ReferralForm form) {
+    List<Line> lines =
+        form.knownLines().stream()
+            .map(line -> new Line(line.label(), line.answer(), List.of()))
+            .toList();
+    return form.into()
+        .filter(view -> !lines.isEmpty())
+        .map(view -> CaseHeader.url(view.caller(), view.reference()) + "/facts")
+        .map(href -> new Part("Case details already recorded", href, lines));
   }
 
   /** Lists answers without the policy's questions, so that they can be copied. */
@@ -158,7 +186,7 @@ public record ReferralAnswersPage(
   private static List<String> ifNotSaved(ReferralOutline outline, String control) {
     return outline.form().inapplicable().stream()
         .filter(asked -> control.equals(FormAnswers.ANSWER + asked.field().id()))
-        .map(asked -> ReferralForm.NOT_SAVED)
+        .map(asked -> NOT_SAVED)
         .toList();
   }
 
@@ -175,10 +203,7 @@ public record ReferralAnswersPage(
         joined(data.text(Referrer.NAME), data.text(Referrer.ORGANISATION), agency),
         List.of(
             joined(data.text(Referrer.EMAIL), data.text(Referrer.TELEPHONE)),
-            ReferralForm.RECEIVED
-                .find(data)
-                .map(when -> "Received " + when.displayText())
-                .orElse("")));
+            RECEIVED.find(data).map(when -> "Received " + when.displayText()).orElse("")));
   }
 
   private static Line subject(ReferralOutline outline, ReferralStep step) {

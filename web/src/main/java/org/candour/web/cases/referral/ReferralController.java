@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -26,15 +25,12 @@ import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.Ids;
 import org.candour.application.work.worklist.ListService;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.OptionCard;
 import org.candour.web.common.Page;
@@ -136,32 +132,13 @@ public class ReferralController extends AbstractController {
                         sent.name(), new ByteArrayInputStream(sent.content().array()))));
   }
 
-  /** Takes a whole referral in one request, as release 1.0.0 did. */
+  /** Takes the single page of release 1.0.0, and shows its answers for checking. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
-  public Response send(@PathParam("type") String type, FormData formData) {
-    ReferralJourney journey = journey(type, Ids.next(now()));
-    if (!formData.is("stage", "send")) {
-      return journey.checkWhole(formData);
-    }
-    return journey
-        .whole(formData)
-        .acceptingPastEvent()
-        .submit(
-            formData,
-            options ->
-                caseService.refer(
-                    user(),
-                    journey.blank().with(formData).command(),
-                    CaseLinkControls.inReferral(formData),
-                    ReferralDeduplicator.withContentKey(options, formData, type, journey.now())),
-            created ->
-                ReferralForm.confirmation(
-                    created,
-                    ReferralDeduplicator.flashMessage(
-                        created, type, journey.now(), FlashMessage.REFERRED)));
+  public Response check(@PathParam("type") String type, FormData data) {
+    return journey(type, Ids.next(now())).checkWhole(data);
   }
 
   /** Gives back the answers of a draft whose type the policy no longer has. */
@@ -192,19 +169,14 @@ public class ReferralController extends AbstractController {
   }
 
   private ReferralJourney journey(MemberReferralChannel channel, String type, String draft) {
-    ReviewType wanted = channel.caller().framework().reviews().get(type);
-    if (wanted == null || wanted.isMatter()) {
-      throw new NotFoundException();
-    }
     return new ReferralJourney(
-        drafts,
         channel,
-        ReferralForm.of(wanted, channel.caller(), FormData.empty()),
+        ReferralForm.blank(type, channel.caller(), Optional.empty()),
         draft,
         clock.instant());
   }
 
   private MemberReferralChannel channel() {
-    return new MemberReferralChannel(caller(), caseService, listService);
+    return new MemberReferralChannel(caller(), drafts, caseService, listService);
   }
 }

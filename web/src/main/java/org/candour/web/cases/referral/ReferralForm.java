@@ -1,14 +1,16 @@
 package org.candour.web.cases.referral;
 
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectStorage;
@@ -27,26 +29,17 @@ import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.ReasonView;
-import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.Control;
 import org.candour.web.common.form.DateWarnings;
-import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
-import org.candour.web.common.form.LastEditor;
 import org.candour.web.common.form.Question;
 
 /**
@@ -61,15 +54,17 @@ record ReferralForm(
     Optional<Caller> user,
     FormData formData,
     Optional<CaseView> into) {
-  static final String NOT_SAVED =
-      "Your answer will not be saved, because this question does not apply to this referral.";
-
-  static final Control<EventTime> RECEIVED =
-      Control.dateTime("happened", "The date it happened")
-          .onlyIf(data -> data.is("basis", "report"));
-
   ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<CaseView> into) {
     this(type, caller.framework(), Optional.of(caller), formData, into);
+  }
+
+  /** Creates a user's form without answers, or responds 404 if no case can have that type. */
+  static ReferralForm blank(String typeId, Caller caller, Optional<CaseView> into) {
+    ReviewType type = caller.framework().reviews().get(typeId);
+    if (type == null || type.isMatter()) {
+      throw new NotFoundException();
+    }
+    return new ReferralForm(type, caller, FormData.empty(), into);
   }
 
   /** Creates the form for a person without an account. */
@@ -81,7 +76,7 @@ record ReferralForm(
     return user.orElseThrow();
   }
 
-  /** Checks the whole of a referral that opens a new case. */
+  /** Checks the whole of a referral. */
   List<FieldError> allErrors(Instant now) {
     List<FieldError> errors = new ArrayList<>(errors());
     if (user.isPresent()) {
@@ -91,29 +86,6 @@ record ReferralForm(
     family().ifPresent(family -> errors.addAll(family.errors(LondonTime.dayOf(now))));
     subjects().ifPresent(subjects -> errors.addAll(subjects.errors(now)));
     return errors;
-  }
-
-  /** Creates the form of a referral that opens a new case. */
-  static ReferralForm of(ReviewType type, Caller caller, FormData formData) {
-    return new ReferralForm(type, caller, formData, Optional.empty());
-  }
-
-  /**
-   * Returns the flow of the single page that opens another review in a case.
-   *
-   * @param typesUrl the page on which the review type was chosen
-   * @param warnings finds what the check page warns of
-   */
-  FormFlow flow(Page layout, String typesUrl, Supplier<ReferralCheckPage.Warnings> warnings) {
-    return FormFlow.of(
-            form -> new FormPage("cases/referral/form.vm", layout, page(typesUrl, form.errors())))
-        .check(data -> errors())
-        .acceptingPastEvent()
-        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
-        .preview(
-            data ->
-                new FormPage(
-                    "cases/referral/check.vm", layout, checkPage(typesUrl, warnings.get())));
   }
 
   /**
@@ -127,39 +99,6 @@ record ReferralForm(
         .flatMap(view::nationalDeadline)
         .map(national -> PageResponses.redirectTo(url + "?done=" + message.codeWith(national)))
         .orElseGet(() -> PageResponses.redirectTo(url, message));
-  }
-
-  ReferralPage page(String typesUrl, List<FieldError> errors) {
-    ReferralPage.CaseDetails details =
-        new ReferralPage.CaseDetails(
-            knownLines(),
-            into.map(view -> CaseHeader.url(view.caller(), view.reference()) + "/facts").orElse(""),
-            fields().stream().map(field -> factQuestion(field, errors)).toList(),
-            edits().shown(),
-            dateWarnings().asked());
-    List<Question> questions =
-        ownQuestions().stream().map(asked -> question(asked, asked.field(), errors)).toList();
-
-    return new ReferralPage(
-        type.name(),
-        caseTitle(),
-        typesUrl + Urls.of(type.id()),
-        typesUrl,
-        ReasonView.of(type.referral().rule()),
-        referrer().section(),
-        details,
-        questions);
-  }
-
-  ReferralCheckPage checkPage(String typesUrl, ReferralCheckPage.Warnings warnings) {
-    return new ReferralCheckPage(
-        type.name(),
-        caseTitle(),
-        typesUrl + Urls.of(type.id()),
-        warnings,
-        cautions(),
-        answers(),
-        knownLines());
   }
 
   /** Returns what the policy warns of in these answers, which does not stop the referral. */
@@ -196,12 +135,17 @@ record ReferralForm(
     return ownQuestions().stream().filter(asked -> !applicable.contains(asked)).toList();
   }
 
-  private String caseTitle() {
-    return into.map(CaseHeader::name).orElse("");
-  }
-
-  private List<AnswerLine> knownLines() {
-    return AnswerLine.of(known(), knownFacts().values());
+  /** Returns what the referral would ask for, if its case did not already have the answers. */
+  List<AnswerLine> knownLines() {
+    Set<String> asked = new HashSet<>(type.referral().facts());
+    type.referral().askedQuestions().stream()
+        .filter(this::isAnsweredByCase)
+        .forEach(question -> asked.add(question.field().id()));
+    return AnswerLine.of(
+        framework.facts().values().stream()
+            .filter(fact -> asked.contains(fact.id()) && isKnown(fact))
+            .toList(),
+        knownFacts().values());
   }
 
   /** Returns the family part, which a new case has if its referral identifies a person. */
@@ -229,7 +173,16 @@ record ReferralForm(
 
   /** Whether the question is also one of the case details, where it is asked instead. */
   private boolean isFact(PathwayQuestion question) {
-    return type.referral().facts().contains(question.field().id()) && !isFamilyQuestion(question);
+    return (type.referral().facts().contains(question.field().id()) || isAnsweredByCase(question))
+        && !isFamilyQuestion(question);
+  }
+
+  /** An answer that this question would refuse is asked for again. */
+  private boolean isAnsweredByCase(PathwayQuestion question) {
+    String id = question.field().id();
+    return framework.facts().containsKey(id)
+        && isKnown(question.field())
+        && question.validate(Map.of(id, knownFacts().of(id).open())).isEmpty();
   }
 
   /** Returns the answers to the referral's questions, wherever on the form they were given. */
@@ -329,32 +282,20 @@ record ReferralForm(
         errors);
   }
 
-  /**
-   * Returns the facts to ask for, in framework order. Known facts are omitted, unless another user
-   * recorded them while this form was being filled in.
-   */
+  /** Returns the facts to ask for, in framework order. Those that the case has are left out. */
   List<Field> fields() {
-    List<Field> written = edits().editedFields();
-    return referralFacts().filter(f -> !isKnown(f) || written.contains(f)).toList();
+    return referralFacts()
+        .filter(fact -> !isKnown(fact))
+        .filter(fact -> fact.meaning() != Meaning.SUBJECT_DEATH || !isKnownToBeAlive())
+        .toList();
   }
 
-  private List<Field> known() {
-    List<Field> asked = fields();
-    return referralFacts().filter(f -> !asked.contains(f)).toList();
-  }
-
-  private EditedAnswers edits() {
-    return new EditedAnswers(
-        FormAnswers.FACT, referralFacts().toList(), knownFacts().values(), formData);
-  }
-
-  /**
-   * Returns an error for each fact that was recorded while this form was open and conflicts with
-   * its answer.
-   */
-  List<FieldError> concurrentEdits() {
-    return into.map(view -> edits().conflicts(field -> new LastEditor(view).on(field.id())))
-        .orElse(List.of());
+  private boolean isKnownToBeAlive() {
+    return framework
+        .factMeaning(Meaning.SUBJECT_DIED)
+        .filter(died -> isKnown(died) && !died.yesAnswers().isEmpty())
+        .filter(died -> !died.yesAnswers().contains(knownFacts().of(died.id()).open()))
+        .isPresent();
   }
 
   DateWarnings dateWarnings() {
@@ -394,7 +335,7 @@ record ReferralForm(
 
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(referrer().errors());
-    errors.addAll(concurrentEdits());
+
     errors.addAll(facts().errors());
     errors.addAll(missingFacts());
     errors.addAll(dateWarnings().errors());
@@ -431,25 +372,6 @@ record ReferralForm(
       case "agency", "file", "why", "happened" -> field;
       default -> Referrer.field(field).map(Field::id).orElse("");
     };
-  }
-
-  private List<AnswerLine> answers() {
-    List<AnswerLine> lines = new ArrayList<>(referrer().summary());
-    lines.addAll(AnswerLine.of(fields(), facts().values()));
-    lines.addAll(
-        AnswerLine.of(
-            questions().stream()
-                .filter(question -> !isFact(question))
-                .map(PathwayQuestion::field)
-                .toList(),
-            questionAnswers().values()));
-    inapplicable().stream()
-        .filter(question -> !formData.text(FormAnswers.ANSWER + question.field().id()).isEmpty())
-        .forEach(question -> lines.add(new AnswerLine(question.field().label(), NOT_SAVED)));
-    RECEIVED
-        .find(formData)
-        .ifPresent(when -> lines.add(new AnswerLine("Received", when.displayText())));
-    return lines;
   }
 
   private Map<String, Value> allAnswers() {

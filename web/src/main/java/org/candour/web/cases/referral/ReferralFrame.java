@@ -11,6 +11,7 @@ import org.candour.domain.rule.Plural;
 /**
  * What every page of one draft shows.
  *
+ * @param inCase whether it opens another review in a case, where files are added afterwards
  * @param url the draft's URL, below which its pages are
  * @param policy the version of the policy in force
  * @param kept how long unsent answers are kept
@@ -21,6 +22,7 @@ import org.candour.domain.rule.Plural;
  */
 public record ReferralFrame(
     boolean signedIn,
+    boolean inCase,
     String url,
     String type,
     String policy,

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.cases.referral.ReferralDraft;
-import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.cases.referral.ReferralReceipt;
 import org.candour.application.common.command.Outcome;
 import org.candour.domain.rule.Plural;
@@ -27,7 +26,6 @@ import org.candour.http.RateLimit;
 import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.Urls;
 import org.candour.web.common.form.FailureReasons;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -42,16 +40,11 @@ import org.candour.web.common.form.FormPage;
  * @param blank the form without answers
  * @param id tells this draft from its owner's others; nothing is stored until the first save
  */
-record ReferralJourney(
-    ReferralDraftService drafts,
-    ReferralChannel channel,
-    ReferralForm blank,
-    String id,
-    Instant now) {
+record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, Instant now) {
 
   static final String ID = "[a-z0-9]{26}";
 
-  private static final String RECEIPT = "receipt";
+  static final String RECEIPT = "receipt";
   private static final String DELETED = "deleted";
   private static final String REMOVE_FILE = "remove-file-";
 
@@ -109,10 +102,10 @@ record ReferralJourney(
   private Response check(
       Optional<ReferralDraft> draft, ReferralOutline outline, List<FieldError> refusals) {
     List<FieldError> errors = new ArrayList<>(outline.errors(now));
-    ReferralCheckPage.Warnings warnings = ReferralCheckPage.Warnings.NONE;
+    ReferralWarnings warnings = ReferralWarnings.NONE;
     if (errors.isEmpty()) {
-      Outcome<ReferralCheckPage.Warnings> tried = channel.check(outline.form());
-      if (tried instanceof Outcome.Done<ReferralCheckPage.Warnings> done) {
+      Outcome<ReferralWarnings> tried = channel.check(outline.form());
+      if (tried instanceof Outcome.Done<ReferralWarnings> done) {
         warnings = done.result();
       }
       errors.addAll(refusals.isEmpty() ? errorsOf(tried) : refusals);
@@ -130,7 +123,7 @@ record ReferralJourney(
 
   Response post(String page, FormData posted) {
     if (page.equals(DELETE)) {
-      drafts.discard(channel.owner(), id);
+      channel.discard(blank.type(), id);
       return redirect(DELETED);
     }
     Optional<ReferralDraft> draft = find();
@@ -213,8 +206,9 @@ record ReferralJourney(
     if (errors.isEmpty() && file.isPresent()) {
       errors =
           errorsOf(
-              drafts.upload(
-                  channel.owner(), id, ReferralFileStore.Uploads.of(List.of(file.get()))));
+              channel
+                  .drafts()
+                  .upload(channel.owner(), id, ReferralFileStore.Uploads.of(List.of(file.get()))));
     }
     if (file.isEmpty() && button.equals(ReferralStep.FILES.slug())) {
       return refuseFile("Select a file to upload");
@@ -233,7 +227,7 @@ record ReferralJourney(
 
   private void removeFile(String button) {
     if (button.startsWith(REMOVE_FILE)) {
-      drafts.removeFile(channel.owner(), id, button.substring(REMOVE_FILE.length()));
+      channel.drafts().removeFile(channel.owner(), id, button.substring(REMOVE_FILE.length()));
     }
   }
 
@@ -250,16 +244,24 @@ record ReferralJourney(
     // Sending needs no room in the draft, so it goes ahead even if this is refused.
     save(change);
     removeFile(posted.text(ReferralEdits.GO));
+    // A colleague may have answered a question in the case since this page was shown.
+    boolean dropsUnseen =
+        posted.fields().containsKey("shown")
+            && !posted.is("shown", Integer.toString(ReferralAnswersPage.withdrawn(outline).size()));
     if (!posted.is("stage", "send")
+        || dropsUnseen
         || !policyChange(posted).isEmpty()
         || !outline.errors(now).isEmpty()) {
       return redirect(CHECK);
     }
     List<FieldError> errors = channel.take(RateLimit.PUBLIC_REFERRAL);
-    if (errors.isEmpty()) {
-      errors = errorsOf(channel.send(drafts, id, outline.form()));
+    if (!errors.isEmpty()) {
+      return refuse(CHECK, errors);
     }
-    return errors.isEmpty() ? redirect(RECEIPT) : refuse(CHECK, errors);
+    Outcome<Response> sent = channel.send(draft.orElseThrow().id(), outline.form());
+    return sent instanceof Outcome.Done<Response> done
+        ? done.result()
+        : refuse(CHECK, errorsOf(sent));
   }
 
   /** Stops a referral whose sender last saw another version of the policy. */
@@ -272,7 +274,7 @@ record ReferralJourney(
 
   /** Returns the flow of a whole referral in one request. If it is refused, it becomes a draft. */
   FormFlow whole(FormData data) {
-    return FormFlow.of(form -> adopt(data, form.errors(), ReferralCheckPage.Warnings.NONE))
+    return FormFlow.of(form -> adopt(data, form.errors(), ReferralWarnings.NONE))
         .check(sent -> blank.with(sent).allErrors(now))
         .refusals(reasons -> outline(data).errorsOf(reasons));
   }
@@ -286,8 +288,7 @@ record ReferralJourney(
         .ifValid(data.with("stage", CHECK), this::begin);
   }
 
-  private FormPage adopt(
-      FormData data, List<FieldError> errors, ReferralCheckPage.Warnings warnings) {
+  private FormPage adopt(FormData data, List<FieldError> errors, ReferralWarnings warnings) {
     FormData answers = ReferralEdits.answersIn(data);
     List<FieldError> all =
         Stream.concat(errors.stream(), start(none -> answers).stream()).distinct().toList();
@@ -295,7 +296,7 @@ record ReferralJourney(
   }
 
   private Optional<ReferralDraft> find() {
-    Optional<ReferralDraft> draft = drafts.find(channel.owner(), id);
+    Optional<ReferralDraft> draft = channel.find(blank.type(), id);
     if (draft.isPresent() && !draft.get().type().equals(blank.type().id())) {
       throw new NotFoundException();
     }
@@ -309,10 +310,9 @@ record ReferralJourney(
 
   private List<FieldError> save(UnaryOperator<FormData> change) {
     return errorsOf(
-        drafts.save(
-            channel.owner(),
+        channel.save(
+            blank.type(),
             id,
-            blank.type().id(),
             stored -> change.apply(ReferralRefusals.without(formData(stored))).fields()));
   }
 
@@ -338,7 +338,7 @@ record ReferralJourney(
     return formData(draft.map(ReferralDraft::fields).orElse(Map.of()));
   }
 
-  private static FormData formData(Map<String, List<String>> fields) {
+  static FormData formData(Map<String, List<String>> fields) {
     FormData data = FormData.empty();
     data.fields().putAll(fields);
     return data;
@@ -363,7 +363,7 @@ record ReferralJourney(
       Optional<ReferralDraft> draft,
       ReferralOutline outline,
       List<FieldError> errors,
-      ReferralCheckPage.Warnings warnings) {
+      ReferralWarnings warnings) {
     return new FormPage(
         "cases/referral/answers.vm",
         layout("Check your answers"),
@@ -373,12 +373,13 @@ record ReferralJourney(
   private ReferralFrame frame(Optional<ReferralDraft> draft) {
     return new ReferralFrame(
         blank.user().isPresent(),
+        blank.into().isPresent(),
         url(),
         blank.type().name(),
         version(),
         kept(),
         draft.map(ReferralFrame::filesOf).orElse(List.of()),
-        drafts.largestFile(channel.owner()),
+        channel.drafts().largestFile(channel.owner()),
         channel.offersChoice(),
         channel.guidance());
   }
@@ -436,7 +437,7 @@ record ReferralJourney(
   }
 
   private String url() {
-    return channel.startUrl() + Urls.of(blank.type().id(), id);
+    return channel.draftUrl(blank.type(), id);
   }
 
   private Response redirect(String page) {

@@ -51,7 +51,9 @@ final class ReferralOutline {
       relatives().forEach(relative -> add(ReferralStep.of(Kind.RELATIVE, relative.number())));
     }
     subjects().forEach(subject -> add(ReferralStep.of(Kind.HAPPENED, subject.number())));
-    add(ReferralStep.FILES);
+    if (typed.into().isEmpty()) {
+      add(ReferralStep.FILES);
+    }
   }
 
   private void add(ReferralStep step) {

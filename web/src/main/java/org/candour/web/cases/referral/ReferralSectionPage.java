@@ -37,10 +37,22 @@ public record ReferralSectionPage(
     String add,
     boolean full,
     String queriedDates,
-    ReferralPage.ReferrerSection referrer,
+    ReferrerSection referrer,
     ReasonView rule) {
   private static final int MOST_RADIOS = 8;
   private static final int SUMMARY_LENGTH = 80;
+
+  /**
+   * The questions about who is referring.
+   *
+   * @param own whether a person without an account gives their own details
+   * @param onBehalf whether the user may give another person's
+   */
+  public record ReferrerSection(List<Question.Pick> agencies, boolean own, boolean onBehalf) {
+    public boolean hasOneAgency() {
+      return isSettled(agencies);
+    }
+  }
 
   /** A person or entry, with the button that opens their page. */
   public record Line(String text, String note, String button, String slug) {}
@@ -175,7 +187,7 @@ public record ReferralSectionPage(
   }
 
   /** Whether there is only one option, and it is selected. */
-  static boolean isSettled(List<Question.Pick> options) {
+  private static boolean isSettled(List<Question.Pick> options) {
     return options.size() == 1 && options.get(0).picked();
   }
 

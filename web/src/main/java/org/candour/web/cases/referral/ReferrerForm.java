@@ -18,7 +18,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.PublicReferralRules;
 import org.candour.engine.people.WorkEmailAddress;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -55,14 +54,14 @@ record ReferrerForm(
         .orElseGet(() -> new PublicReferralRules(framework).agencies(type));
   }
 
-  ReferralPage.ReferrerSection section() {
+  ReferralSectionPage.ReferrerSection section() {
     List<Option> options = new ArrayList<>();
     agencies().forEach(agency -> options.add(new Option(agency.id(), agency.name())));
     if (allowsUnlisted()) {
       options.add(UNLISTED);
     }
     String chosen = chosen();
-    return new ReferralPage.ReferrerSection(
+    return new ReferralSectionPage.ReferrerSection(
         options.stream()
             .map(
                 option ->
@@ -127,17 +126,5 @@ record ReferrerForm(
     return user.isPresent()
         ? framework.agencies().containsKey(id)
         : agencies().stream().anyMatch(agency -> agency.id().equals(id));
-  }
-
-  List<AnswerLine> summary() {
-    List<AnswerLine> lines = new ArrayList<>();
-    Optional.ofNullable(framework.agencies().get(agency()))
-        .ifPresent(agency -> lines.add(new AnswerLine("Referred by", agency.name())));
-    Map<String, Value> details = details();
-    lines.addAll(
-        AnswerLine.of(
-            Referrer.FIELDS.stream().filter(field -> details.containsKey(field.id())).toList(),
-            details));
-    return lines;
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
@@ -10,16 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -32,14 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReferralFormTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
-  void asks_what_the_framework_asks(CasePageFixture scenes) {
-    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), FormData.empty());
+  void is_offered_unless_it_is_assurance(CasePageFixture scenes) {
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
-    String html =
-        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", List.of()));
-    for (String fact : scenes.type.referral().facts()) {
-      assertTrue(html.contains("\"fact-" + fact), fact + " in " + html);
-    }
     assertTrue(
         TestPageRenderer.page(
                     "cases/referral/types.vm",
@@ -52,40 +43,44 @@ class ReferralFormTest {
 
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
-  void reports_every_error_at_once(CasePageFixture scenes) {
-    MultivaluedMap<String, String> formFields = new MultivaluedHashMap<>();
-    formFields.putSingle("basis", "report");
-    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), new FormData(formFields));
-    Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
-    FormFlow flow = form.flow(frame, "/p/x/refer", () -> ReferralCheckPage.Warnings.NONE);
-    assertTrue(FlowErrors.of(flow, form.formData()).size() >= 2);
-    String html = TestPageRenderer.submitted(flow, form.formData());
-    assertTrue(html.contains("Select the agency making the referral"), html);
-    FormPage checkPage =
-        new FormPage(
-            "cases/referral/check.vm",
-            frame,
-            form.checkPage("/p/x/refer", ReferralCheckPage.Warnings.NONE));
-    String check = TestPageRenderer.html(FormFlow.of(state -> checkPage).show(form.formData()));
-    assertTrue(check.contains("name=\"basis\" value=\"report\""), check);
-  }
-
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
   void into_a_case_shows_what_is_known_and_does_not_ask_it_again(CasePageFixture scenes) {
-    ReferralForm form =
-        new ReferralForm(
-            scenes.type, scenes.caller(), FormData.empty(), Optional.of(scenes.view()));
-    Page frame = Page.of(scenes.caller(), MenuSection.CASES, "Open another review");
-    String html =
-        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/open", List.of()));
+    CaseView view = scenes.view();
+    var outline =
+        new ReferralOutline(
+            ReferralForm.blank(scenes.type.id(), scenes.caller(), Optional.of(view)));
+
+    assertThat(outline.steps()).map(ReferralStep::slug).isSubsetOf("you", "happened");
     for (String fact : scenes.type.referral().facts()) {
-      assertFalse(html.contains("\"fact-" + fact), fact + " in " + html);
+      assertThat(outline.stepOf("fact-" + fact)).as(fact).isEmpty();
     }
     if (!scenes.type.referral().facts().isEmpty()) {
-      assertTrue(html.contains("Case details already recorded"), html);
-      assertTrue(html.contains("/cases/T-2026-0001/facts"), html);
+      assertThat(ReferralSectionsTest.html(outline, "check"))
+          .contains("Case details already recorded", "/cases/T-2026-0001/facts");
     }
+  }
+
+  private static ReferralOutline into(String type, Map<String, Value> facts) {
+    CasePageFixture fixture =
+        CasePageFixture.all().filter(each -> each.type.id().equals(type)).findFirst().orElseThrow();
+    CaseView view = fixture.referredWith(facts).view();
+    return new ReferralOutline(ReferralForm.blank(type, fixture.caller(), Optional.of(view)));
+  }
+
+  @Test
+  void into_a_case_repeats_a_known_answer_and_asks_no_date_of_death_for_the_living() {
+    ReferralOutline known = into("case-referral", Map.of("ofsted-told", new Value.YesNo(true)));
+    Map<String, Value> alive =
+        Map.of(
+            "died",
+            new Value.YesNo(false),
+            "died-on",
+            new Value.NotKnown(),
+            "subject",
+            new Value.Choice("adult"));
+
+    assertThat(known.stepOf("answer-ofsted-told")).isEmpty();
+    assertThat(known.form().openReviewCommand().answers()).containsKey("ofsted-told");
+    assertThat(into("adult-rapid-review", alive).stepOf("fact-died-on")).isEmpty();
   }
 
   private static ReferralForm askingForFamily(String... namesAndValues) {
@@ -101,7 +96,7 @@ class ReferralFormTest {
     for (int index = 0; index < namesAndValues.length; index += 2) {
       fields.putSingle(namesAndValues[index], namesAndValues[index + 1]);
     }
-    return ReferralForm.of(fixture.type, fixture.caller(), new FormData(fields));
+    return new ReferralForm(fixture.type, fixture.caller(), new FormData(fields), Optional.empty());
   }
 
   @Test
@@ -169,14 +164,19 @@ class ReferralFormTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void asks_each_question_once(CasePageFixture scenes) {
-    ReferralPage page =
-        ReferralForm.of(scenes.type, scenes.caller(), FormData.empty()).page("/refer", List.of());
-
     assertThat(
-            Stream.concat(page.details().questions().stream(), page.questions().stream())
+            questions(
+                    new ReferralForm(
+                        scenes.type, scenes.caller(), FormData.empty(), Optional.empty()))
                 .map(Question::label))
-        .isNotEmpty()
         .doesNotHaveDuplicates();
+  }
+
+  private static Stream<Question> questions(ReferralForm form) {
+    ReferralOutline outline = new ReferralOutline(form);
+    return outline.steps().stream()
+        .flatMap(step -> outline.controls(step).stream())
+        .map(control -> control.question().apply(List.of()));
   }
 
   private static ReferralForm domesticHomicide(Map<String, String> fields) {
@@ -185,8 +185,11 @@ class ReferralFormTest {
             .filter(each -> each.type.id().equals("domestic-homicide-rapid-review"))
             .findFirst()
             .orElseThrow();
-    return ReferralForm.of(
-        fixture.type, fixture.caller(), new FormData(new MultivaluedHashMap<>(fields)));
+    return new ReferralForm(
+        fixture.type,
+        fixture.caller(),
+        new FormData(new MultivaluedHashMap<>(fields)),
+        Optional.empty());
   }
 
   @Test
@@ -211,7 +214,7 @@ class ReferralFormTest {
   void marks_the_case_details_that_it_needs_and_points_to_those_left_blank() {
     ReferralForm form = domesticHomicide(Map.of());
 
-    assertThat(form.page("/refer", List.of()).details().questions())
+    assertThat(form.fields().stream().map(fact -> form.factQuestion(fact, List.of())))
         .filteredOn(Question::required)
         .extracting(Question::name)
         .containsExactlyInAnyOrder("fact-domestic-death", "fact-dhr-route");
@@ -226,7 +229,7 @@ class ReferralFormTest {
     ReferralForm form =
         domesticHomicide(
             Map.of("fact-dhr-route", "police-notice", "answer-lessons", "Share more."));
-    assertThat(form.checkPage("/refer", ReferralCheckPage.Warnings.NONE).toString())
+    assertThat(ReferralSectionsTest.html(new ReferralOutline(form), "check"))
         .containsOnlyOnce("Your answer will not be saved");
   }
 }

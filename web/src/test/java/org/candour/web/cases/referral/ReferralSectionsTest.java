@@ -44,6 +44,7 @@ class ReferralSectionsTest {
   private static final ReferralFrame FRAME =
       new ReferralFrame(
           true,
+          false,
           "/p/partnership/refer/type-of-review/" + "0".repeat(26),
           "Review",
           "6",
@@ -74,7 +75,8 @@ class ReferralSectionsTest {
   }
 
   private static ReferralOutline blank(CasePageFixture fixture) {
-    return new ReferralOutline(ReferralForm.of(fixture.type, fixture.caller(), FormData.empty()));
+    return new ReferralOutline(
+        new ReferralForm(fixture.type, fixture.caller(), FormData.empty(), Optional.empty()));
   }
 
   private static ReferralStep step(String slug) {
@@ -98,7 +100,7 @@ class ReferralSectionsTest {
             ? new FormPage(
                 "cases/referral/answers.vm",
                 layout,
-                ReferralAnswersPage.of(FRAME, outline, errors, ReferralCheckPage.Warnings.NONE))
+                ReferralAnswersPage.of(FRAME, outline, errors, ReferralWarnings.NONE))
             : new FormPage(
                 "cases/referral/section.vm",
                 layout,
@@ -302,7 +304,7 @@ class ReferralSectionsTest {
                 "cases/referral/answers.vm",
                 Page.plain("Check"),
                 ReferralAnswersPage.of(
-                    FRAME, new ReferralOutline(form), List.of(), ReferralCheckPage.Warnings.NONE)))
+                    FRAME, new ReferralOutline(form), List.of(), ReferralWarnings.NONE)))
         .contains("govuk-warning-text", "Send the referral");
   }
 
@@ -324,10 +326,11 @@ class ReferralSectionsTest {
             .orElseThrow();
     ReferralOutline outline =
         new ReferralOutline(
-                ReferralForm.of(
+                new ReferralForm(
                     type,
                     CasePageFixture.of(policy, policy.caseTypes().get(0)).orElseThrow().caller(),
-                    FormData.empty()))
+                    FormData.empty(),
+                    Optional.empty()))
             .with(
                 formData(
                     "agency",

@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormRefillFixture;
 import org.junit.jupiter.api.DisplayName;
@@ -36,21 +34,22 @@ class SavedReferralFormTest {
   void is_shown_again_as_the_page_shows_it_after_a_mistake(CasePageFixture scenes) {
     String blank = page(scenes, FormData.empty());
     Map<String, List<String>> sent = answers(blank);
-    assertTrue(sent.size() > 3, sent.toString());
+    assertTrue(!sent.isEmpty(), blank);
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
     fields.putAll(sent);
     Map<String, List<String>> expected = shown(page(scenes, new FormData(fields)));
-    String action = attribute(blank.substring(blank.indexOf("app-form") - 200), "action");
+    String action = attribute(blank.substring(blank.indexOf("app-referral")), "action");
     Map<String, List<String>> refilled = shown(FormRefillFixture.page(blank, action, sent));
     expected.keySet().retainAll(refilled.keySet());
     assertEquals(expected, refilled);
   }
 
   private static String page(CasePageFixture scenes, FormData formData) {
-    Page layout = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
-    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), formData);
-    return TestPageRenderer.html(
-        form.flow(layout, "/p/x/refer", () -> ReferralCheckPage.Warnings.NONE).show(formData));
+    var outline =
+        new ReferralOutline(
+            new ReferralForm(scenes.type, scenes.caller(), formData, Optional.empty()));
+    List<ReferralStep> path = outline.mainPath();
+    return ReferralSectionsTest.html(outline, path.get(path.size() - 1).slug());
   }
 
   /**

@@ -1,0 +1,157 @@
+package org.candour.web.cases.referral;
+
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.referral.DraftOwner;
+import org.candour.application.cases.referral.ReferralDraft;
+import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.notes.FormDraftRow;
+import org.candour.application.people.auth.FormDraftService;
+import org.candour.application.people.auth.FormDraftService.Topic;
+import org.candour.application.people.auth.FormDraftService.Window;
+import org.candour.application.people.auth.SavedForm;
+import org.candour.application.people.auth.SavedFormService.Purpose;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/**
+ * A referral that opens another review in a case. Its answers are a private draft about that case,
+ * so the case's access rules, erasure and subject access reach them. A user has one for each type.
+ */
+record AnotherReviewChannel(
+    CaseView view,
+    ReferralDraftService drafts,
+    FormDraftService caseDrafts,
+    CaseService caseService)
+    implements ReferralChannel {
+  private TenantUser user() {
+    return view.caller().user();
+  }
+
+  @Override
+  public DraftOwner owner() {
+    return new DraftOwner.Member(user());
+  }
+
+  @Override
+  public String startUrl() {
+    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("reviews", "open");
+  }
+
+  @Override
+  public boolean offersChoice() {
+    return true;
+  }
+
+  @Override
+  public String draftUrl(ReviewType type, String id) {
+    return startUrl() + Urls.of(type.id());
+  }
+
+  @Override
+  public Page layout(ReviewType type, String title) {
+    return CaseHeader.subpage(view, title);
+  }
+
+  /** Returns the drafts at this URL, newest first. Release 1.1.0 saved one for each window. */
+  private List<SavedForm> saved(ReviewType type, String id) {
+    return caseDrafts.of(user(), any -> true).stream()
+        .filter(form -> form.address().equals(draftUrl(type, id)))
+        .toList();
+  }
+
+  private static Map<String, List<String>> answers(SavedForm form) {
+    return ReferralEdits.answersIn(ReferralJourney.formData(form.fields())).fields();
+  }
+
+  @Override
+  public Optional<ReferralDraft> find(ReviewType type, String id) {
+    return saved(type, id).stream()
+        .findFirst()
+        .map(
+            form ->
+                new ReferralDraft(
+                    form.id(),
+                    type.id(),
+                    form.until(),
+                    answers(form),
+                    List.of(),
+                    List.of(),
+                    Optional.empty()));
+  }
+
+  @Override
+  public Outcome<?> save(
+      ReviewType type, String id, UnaryOperator<Map<String, List<String>>> change) {
+    Optional<SavedForm> before = saved(type, id).stream().findFirst();
+    Map<String, List<String>> fields =
+        change.apply(before.map(AnotherReviewChannel::answers).orElse(Map.of()));
+    if (fields.toString().length() > FormBodyFilter.NARRATIVES) {
+      return refusal("Your answers are too long to save. Shorten them.");
+    }
+    var window = new Window(before.map(SavedForm::id).orElseGet(() -> newId(id)), "", "");
+    var content = new FormDraftRow.Content(draftUrl(type, id), "Open: " + type.name(), fields);
+    return caseDrafts.save(user(), window, new Topic.OfCase(view.reference()), content)
+        ? new Outcome.Done<>(content)
+        : refusal("Your answers cannot be saved, because this case can no longer be changed.");
+  }
+
+  /** Keeps the random end of the id, to give the usual length. */
+  private static String newId(String id) {
+    String prefix = Purpose.DRAFT.idPrefix();
+    return prefix + id.substring(prefix.length());
+  }
+
+  private static Outcome<?> refusal(String message) {
+    return new Outcome.Refused<>(List.of(Reason.input("", message)));
+  }
+
+  @Override
+  public void discard(ReviewType type, String id) {
+    saved(type, id).forEach(form -> caseDrafts.discard(user(), form.id()));
+  }
+
+  @Override
+  public Outcome<ReferralWarnings> check(ReferralForm form) {
+    return new Outcome.Done<>(
+        new ReferralWarnings(
+            List.of(),
+            caseService.nationalDeadline(
+                user(),
+                view.reference(),
+                form.openReviewCommand(),
+                CommandOptionFields.options(form.formData()))));
+  }
+
+  @Override
+  public Outcome<Response> send(String id, ReferralForm form) {
+    // The draft's id is the idempotency key, so a second click opens no second review.
+    CommandOptions options = CommandOptionFields.options(form.formData()).withKey(Optional.of(id));
+    Outcome<CaseView> opened =
+        caseService.execute(user(), view.reference(), form.openReviewCommand(), options);
+    if (opened instanceof Outcome.Done<CaseView>) {
+      discard(form.type(), id);
+    }
+    return opened.map(updated -> ReferralForm.confirmation(updated, FlashMessage.OPENED));
+  }
+
+  @Override
+  public Response receipt(ReferralReceipt receipt, String draftUrl) {
+    return ReferralForm.confirmation(view, FlashMessage.OPENED);
+  }
+}
