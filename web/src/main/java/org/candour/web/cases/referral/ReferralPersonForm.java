@@ -202,7 +202,9 @@ record ReferralPersonForm(ReferralForm form, int number) {
               data())
           .as(role(fact));
     }
-    if (fact.meaning() == Meaning.SUBJECT_NAME && !form.factQuestion(fact, List.of()).required()) {
+    // A form that asks for a child's name or an adult's needs the policy's labels.
+    List<Field> names = facts().stream().filter(f -> f.meaning() == Meaning.SUBJECT_NAME).toList();
+    if (names.equals(List.of(fact)) && !form.factQuestion(fact, List.of()).required()) {
       return fullName(factPrefix(), fact.id());
     }
     return new ReferralControl(
