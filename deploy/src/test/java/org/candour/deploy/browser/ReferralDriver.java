@@ -49,7 +49,7 @@ public final class ReferralDriver {
     this.press = press;
   }
 
-  /** Continues from the open page until it reaches this one, such as "files". */
+  /** Continues from the open page until it reaches this one, such as "family". */
   public void continueTo(String section) {
     continueUntil(page -> page.url().endsWith("/" + section));
   }
@@ -81,7 +81,10 @@ public final class ReferralDriver {
     }
 
     for (String name : List.copyOf(unanswered.keySet())) {
-      if (asks(name)) {
+      Locator settled = user.page().locator("main input[type=hidden][name='" + name + "']");
+      if (settled.count() > 0) {
+        assertThat(settled.inputValue()).isEqualTo(unanswered.remove(name));
+      } else if (asks(name)) {
         user.answer(name, unanswered.remove(name));
       }
     }

@@ -36,6 +36,7 @@ import org.jsoup.nodes.Element;
  *   <li>{@code 'draft': false} saves no draft.
  *   <li>{@code 'draft': 'section'} names the hidden fields that tell this form from others at its
  *       URL. The default is those in {@code edits}, or else all but the known version fields.
+ *   <li>The attribute {@code data-always-drafted} saves drafts of a form with no long text.
  *   <li>{@code 'saves': true} omits the button, for a form with a Save command of its own. To place
  *       the button yourself and show it to everyone, call {@code #saveDraftButton()}.
  * </ul>

@@ -107,6 +107,14 @@ class DraftStamperTest {
   }
 
   @Test
+  void a_form_without_long_text_has_a_draft_if_it_asks_for_one() {
+    String page = page(" data-always-drafted", "<input id=\"name\" name=\"name\" value=\"\">");
+    SavedForm draft = type(page, "name", "Nia");
+
+    assertThat(fields(open(page, draft))).containsEntry("name", List.of("Nia"));
+  }
+
+  @Test
   void has_a_save_button_after_its_own_unless_it_already_saves() {
     assertThat(open(page("", area("what", ""))).select(".govuk-button-group > *").eachText())
         .containsExactly("Record", "Save draft", "Cancel");
