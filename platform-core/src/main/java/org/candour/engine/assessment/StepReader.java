@@ -306,10 +306,20 @@ public final class StepReader {
         : StepStatus.withoutDetails(step, State.NOT_ASKED, List.of(reason));
   }
 
+  /** Booking a meeting, or sending its papers, has no purpose once its decision is made. */
+  private Optional<String> decisionPreparedBy(Step step) {
+    return step instanceof Step.Obligation duty
+        ? duty.completedBy(MeetingTask.Kind.BOOKING)
+            .or(() -> duty.completedBy(MeetingTask.Kind.PAPERS))
+            .filter(decision -> !type.precedes(step.id(), decision))
+        : Optional.empty();
+  }
+
   /** Reads only what was recorded, because the decision's own guard may refer back to the step. */
   private Optional<StepStatus> overtakingDecision(Step step) {
     return step.guard()
         .neededUntil()
+        .or(() -> decisionPreparedBy(step))
         .map(byId::get)
         .flatMap(this::recorded)
         .filter(decision -> decision.state() == State.MET);

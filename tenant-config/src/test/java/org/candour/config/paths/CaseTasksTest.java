@@ -122,6 +122,19 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             ended: { duty: End recorded, who: manager, any number of times: yes, rule: NS-G-01 }
+        screening:
+          name: Screening
+          concept: case consideration
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            screen:
+              decision: Screening
+              task: Record the screening
+              who: panel
+              rule: NS-G-01
+              options: { review: { name: A review, counts as: statutory-review, leads to: child review }, none: No review }
+              if they disagree: not set
         appraisal:
           name: Appraisal
           concept: rapid review
@@ -155,7 +168,7 @@ class CaseTasksTest {
               within: 8 weeks
               target: 6 weeks
               of: referral
-              options: { review: A review, none: No review }
+              options: { review: { name: A review, counts as: statutory-review, leads to: child review }, none: No review }
               if they disagree: not set
             commission: { duty: Reviewer found, task: Commission a reviewer, stage: Review, phase: "Review, commissioning", after: [decide], who: partner, rule: NS-G-01 }
             terms: { duty: Terms agreed, task: Agree the terms, stage: Review, after: [decide], who: panel, rule: NS-G-01 }
@@ -326,13 +339,6 @@ class CaseTasksTest {
     assertThat(next("manager")).isEqualTo("Sign it");
   }
 
-  @Test
-  void a_return_that_the_review_went_on_without_is_not_its_next_task() {
-    decide();
-    c.on("2026-03-10");
-    assertThat(next("manager")).isNotEqualTo("Send your return");
-  }
-
   private String next(String person) {
     CaseTasks tasks = new CaseTasks(c.caseFile(), c.assessment());
     List<VisibleTask> visible =
@@ -357,14 +363,40 @@ class CaseTasksTest {
   }
 
   @Test
-  void a_return_that_the_review_went_on_without_is_chased_but_is_not_overdue_work() {
+  void a_return_that_the_review_went_on_without_can_still_be_sent_but_is_no_task() {
     decide();
     c.on("2026-03-10");
 
-    assertThat(tasks("manager"))
-        .filteredOn(task -> task.kind() == Task.Kind.CHASE && task.step().equals("returns"))
-        .singleElement()
-        .matches(task -> task.dueBefore().isEmpty());
+    assertThat(names("manager")).isNotEmpty().noneMatch(name -> name.startsWith("Chase"));
+    assertThat(names("member")).isEmpty();
+    c.by("member").does(c.returned("returns", "force", "nil"));
+  }
+
+  @Test
+  void a_meeting_need_not_be_booked_for_what_another_review_has_since_decided() {
+    c.does(new ReviewEvent.ReviewOpened("review-2", "screening", "council", Map.of()));
+    assertThat(names("manager")).contains("Book the meeting for the screening");
+
+    decide();
+
+    assertThat(names("manager")).isNotEmpty().noneMatch(name -> name.startsWith("Book"));
+  }
+
+  @Test
+  void a_duty_to_book_a_meeting_goes_once_the_decision_is_made() {
+    c =
+        unseated(
+                FRAMEWORK.replace(
+                    "collate: {",
+                    "book: { duty: Date set, task: Set a date, done by booking: decide, who: manager, rule: NS-G-01 }\n      collate: {"))
+            .seat("member", "force", "panel", "police")
+            .by("manager")
+            .refers("appraisal", "council", Map.of(), Map.of());
+    assertThat(names("manager")).contains("Set a date");
+
+    decide();
+
+    assertThat(c.step("book").isDone()).isTrue();
   }
 
   @Test
@@ -382,8 +414,8 @@ class CaseTasksTest {
     assertThat(tasks("manager"))
         .extracting(task -> task.name() + " +" + task.rank().followers())
         .containsExactly("Commission a reviewer +1", "Update the Board +1");
-    assertThat(names("director")).containsExactly("Send your return", "Write the foreword");
-    assertThat(names("member")).containsExactly("Send your return");
+    assertThat(names("director")).containsExactly("Write the foreword");
+    assertThat(names("member")).isEmpty();
   }
 
   @Test
@@ -395,7 +427,7 @@ class CaseTasksTest {
     remind("inspectorate");
 
     assertThat(names("manager")).containsExactly("Commission a reviewer");
-    assertThat(names("member")).containsExactly("Send your return", "Tell your inspectorate");
+    assertThat(names("member")).containsExactly("Tell your inspectorate");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.candour.config.paths.CaseDriver.no;
 import static org.candour.config.paths.CaseDriver.text;
 import static org.candour.config.paths.CaseDriver.yes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
@@ -24,6 +25,8 @@ import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -238,5 +241,23 @@ class KentTest {
     all.put("minuted", yes());
     all.put("other-reviews", choice("none"));
     return all;
+  }
+
+  @Test
+  void a_late_summary_is_chased_while_the_report_can_still_use_it() {
+    decide("lcspr", answers(Map.of()));
+    assertTrue(chasesSummaries());
+
+    path.reporting("2026-04-15").does(path.done("outcome-to-panel"));
+
+    assertEquals(State.MET, path.step("outcome-to-panel").state());
+    assertFalse(chasesSummaries());
+  }
+
+  private boolean chasesSummaries() {
+    return new CaseTasks(path.caseFile(), path.assessment())
+        .all().stream()
+            .anyMatch(
+                task -> task.kind() == Task.Kind.CHASE && task.step().equals("agency-summaries"));
   }
 }

@@ -48,8 +48,12 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               Plural.count(findings, "entry needs checking", "entries need checking"),
               base + "/steps#again"));
     }
-    view.assessment().open().stream()
-        .filter(due -> due.unassignedReason().isPresent() && due.dueBefore().isPresent())
+    view.assessment().all().stream()
+        .flatMap(review -> review.steps().stream().filter(step -> !review.hasNoUseFor(step)))
+        .flatMap(step -> step.due().stream())
+        .filter(
+            due ->
+                due.isOpen() && due.unassignedReason().isPresent() && due.dueBefore().isPresent())
         .map(
             due ->
                 due.agency()

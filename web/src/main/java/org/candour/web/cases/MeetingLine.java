@@ -6,14 +6,15 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.web.common.Urls;
+import org.candour.web.meetings.MeetingPage;
 
 /**
  * A meeting that has a case on its agenda.
  *
  * @param over the latest time at which it is expected to end
  */
-public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
+public record MeetingLine(
+    String body, String when, String href, String packUrl, Instant starts, Instant over) {
 
   /** Returns the case's next meeting that still has something to decide, if any. */
   public static List<MeetingLine> next(CaseView view, Instant now) {
@@ -33,7 +34,7 @@ public record MeetingLine(String body, String when, String href, Instant starts,
   }
 
   private static List<MeetingLine> undecided(CaseView view) {
-    String base = Urls.of("p", view.caller().user().partnership().value(), "meetings");
+
     return view.meetings().stream()
         .filter(link -> !isDecided(view, link))
         .map(
@@ -41,7 +42,8 @@ public record MeetingLine(String body, String when, String href, Instant starts,
                 new MeetingLine(
                     m.bodyName(),
                     m.startsAt().displayText(m.closed()),
-                    base + Urls.of(m.body(), m.meeting()),
+                    MeetingPage.itemAddress(view.caller(), m),
+                    MeetingPage.address(view.caller(), m.body(), m.meeting()) + "/packs",
                     m.startsAt().start(),
                     m.startsAt().last()))
         .distinct()

@@ -12,6 +12,8 @@ import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
 import org.candour.web.common.Urls;
+import org.candour.web.meetings.MeetingPage;
+import org.candour.web.meetings.MeetingTaskLinks;
 
 /** Finds the page where a task is done. */
 public record TaskLinks(CaseView view) {
@@ -35,8 +37,8 @@ public record TaskLinks(CaseView view) {
           view.assessment()
               .review(task.review())
               .flatMap(review -> review.step(PackTask.decisionOf(task)))
-              .flatMap(decision -> meetingUrl(task.review(), decision))
-              .map(meeting -> meeting + "/packs")
+              .flatMap(decision -> meeting(task.review(), decision))
+              .map(link -> MeetingTaskLinks.packUrl(view, link))
               .orElse(base + "/meetings");
       case APPOINT_MEMBERS -> Urls.of("p", view.caller().user().partnership().value(), "people");
       case CHECK_DELIVERY -> form(task, "do");
@@ -115,8 +117,12 @@ public record TaskLinks(CaseView view) {
         .map(step -> ReturnUrls.request(view, review, step));
   }
 
-  /** Returns the page of the meeting at which a body has yet to take a step. */
+  /** Returns the page of the agenda item at which a body has yet to take a step. */
   Optional<String> meetingUrl(String review, StepStatus status) {
+    return meeting(review, status).map(link -> MeetingPage.itemAddress(view.caller(), link));
+  }
+
+  private Optional<CaseView.MeetingLink> meeting(String review, StepStatus status) {
     Optional<String> body =
         status
             .takenBy(view.assessment().facts())
@@ -126,14 +132,6 @@ public record TaskLinks(CaseView view) {
         .filter(
             meeting -> meeting.review().equals(review) && meeting.step().equals(status.step().id()))
         .filter(meeting -> !meeting.concluded() && body.equals(Optional.of(meeting.body())))
-        .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
-        .map(
-            meeting ->
-                Urls.of(
-                    "p",
-                    view.caller().user().partnership().value(),
-                    "meetings",
-                    meeting.body(),
-                    meeting.meeting()));
+        .max(Comparator.comparing(meeting -> meeting.startsAt().start()));
   }
 }

@@ -1,8 +1,10 @@
 package org.candour.web.meetings;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.time.LondonTime;
@@ -24,12 +26,20 @@ public record CaseMeetingsPage(
     return new CaseMeetingsPage(
         CaseHeader.of(view, "/meetings"),
         MeetingBooking.all(view),
+        // A meeting can have several of the case's items.
         view.meetings().stream()
+            .collect(
+                Collectors.toMap(
+                    CaseView.MeetingLink::meeting,
+                    link -> link,
+                    (first, later) -> first.concluded() ? later : first,
+                    LinkedHashMap::new))
+            .values()
+            .stream()
             .sorted(
                 Comparator.comparing((CaseView.MeetingLink link) -> link.startsAt().start())
                     .reversed())
             .map(link -> meeting(view, link, packs.apply(link)))
-            .distinct()
             .toList());
   }
 
@@ -38,7 +48,7 @@ public record CaseMeetingsPage(
     return new Meeting(
         link.bodyName(),
         link.startsAt().displayText(link.closed()),
-        href,
+        MeetingPage.itemAddress(view.caller(), link),
         isOver(view, link),
         PapersPanel.of(pack, view.caller(), href));
   }

@@ -42,17 +42,26 @@ public final class MeetingTaskLinks {
     if (!view.caller().canManageMeetings()) {
       return Optional.empty();
     }
-    Optional<String> meetingUrl =
+    Optional<CaseView.MeetingLink> latest =
         view.meetings().stream()
             .filter(
                 meeting ->
                     meeting.review().equals(review.review())
                         && meeting.step().equals(task.decision()))
-            .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
-            .map(meeting -> MeetingPage.address(view.caller(), meeting.body(), meeting.meeting()));
+            .max(Comparator.comparing(meeting -> meeting.startsAt().start()));
     return task.kind() == MeetingTask.Kind.MINUTES
-        ? meetingUrl.map(url -> url + "/minutes")
-        : meetingUrl.map(url -> url + "/packs").or(() -> bookingUrl(view, review, task.decision()));
+        ? latest.map(
+            link -> MeetingPage.address(view.caller(), link.body(), link.meeting()) + "/minutes")
+        : latest
+            .map(link -> packUrl(view, link))
+            .or(() -> bookingUrl(view, review, task.decision()));
+  }
+
+  /** Returns the page that sends a meeting's pack. It names the case to which the user returns. */
+  public static String packUrl(CaseView view, CaseView.MeetingLink link) {
+    return MeetingPage.address(view.caller(), link.body(), link.meeting())
+        + "/packs?case="
+        + Urls.encode(view.reference());
   }
 
   private static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
 
@@ -13,41 +14,52 @@ class MeetingLineTest {
   private final CaseView view =
       CasePageFixture.withStep("kent", "agency-summaries").advance().view();
 
-  private List<MeetingLine> nextWithMeetingTodayFor(String step) {
+  private CaseView twelfthOnTodaysAgendaFor(String step) {
     CaseView.MeetingLink link =
         new CaseView.MeetingLink(
-            "group",
+            "rapid-review-group",
             "Group",
             "m1",
-            "i1",
+            "i12",
             "review-1",
             step,
             new AtInstant(CasePageFixture.NOW),
             Optional.empty(),
             false);
-    CaseView booked =
-        new CaseView(
-            view.caller(),
-            view.id(),
-            view.reference(),
-            view.title(),
-            view.framework(),
-            view.frameworks(),
-            view.assessment(),
-            view.history(),
-            List.of(link),
-            view.names(),
-            view.papers(),
-            view.family(),
-            view.restrictions(),
-            view.permissions(),
-            view.tag());
-    return MeetingLine.next(booked, CasePageFixture.NOW);
+    return new CaseView(
+        view.caller(),
+        view.id(),
+        view.reference(),
+        view.title(),
+        view.framework(),
+        view.frameworks(),
+        view.assessment(),
+        view.history(),
+        List.of(link),
+        view.names(),
+        view.papers(),
+        view.family(),
+        view.restrictions(),
+        view.permissions(),
+        view.tag());
   }
 
   @Test
   void a_meeting_is_next_only_until_its_step_is_done() {
-    assertThat(nextWithMeetingTodayFor("decision")).hasSize(1);
-    assertThat(nextWithMeetingTodayFor("summaries-requested")).isEmpty();
+    assertThat(MeetingLine.next(twelfthOnTodaysAgendaFor("decision"), CasePageFixture.NOW))
+        .hasSize(1);
+    assertThat(
+            MeetingLine.next(twelfthOnTodaysAgendaFor("summaries-requested"), CasePageFixture.NOW))
+        .isEmpty();
+  }
+
+  @Test
+  void a_case_links_to_its_own_item_on_the_agenda() {
+    CaseView listed = twelfthOnTodaysAgendaFor("decision");
+    StepStatus decision = listed.assessment().reviews().get(0).step("decision").orElseThrow();
+    String item = "/p/kent/meetings/rapid-review-group/m1/items/i12";
+
+    assertThat(new TaskLinks(listed).meetingUrl("review-1", decision)).contains(item);
+    assertThat(MeetingLine.next(listed, CasePageFixture.NOW).get(0).href()).isEqualTo(item);
   }
 }

@@ -189,4 +189,14 @@ class MeetingPageFactoryTest {
             FormData.empty());
     assertTrue(html.contains("Select the group that is meeting"), html);
   }
+
+  @Test
+  void say_nothing_of_a_quorum_that_the_policy_does_not_set() {
+    CasePageFixture scenes = CasePageFixture.withStep("stockport", "panel-decision");
+    MeetingView view = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+
+    assertThat(MeetingPages.html(scenes, view, CasePageFixture.NOW, FormData.empty()))
+        .contains("name=\"where-")
+        .doesNotContain("no quorum", ">Quorum<");
+  }
 }

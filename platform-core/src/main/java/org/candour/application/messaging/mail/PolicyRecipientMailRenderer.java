@@ -128,7 +128,7 @@ record PolicyRecipientMailRenderer(
         tasks.all().stream()
             .anyMatch(task -> task.isCurrent(now) && tasks.isFor(task, row.person()));
     return item(
-        review.type().name() + " decision",
+        "Decision made: " + review.type().name(),
         "Thank you for contributing to this review. "
             + Sentence.capitalise(decision.step().owner().displayText())
             + " reached a decision on "

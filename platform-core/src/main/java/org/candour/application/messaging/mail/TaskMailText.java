@@ -85,14 +85,12 @@ record TaskMailText(
     return returnItem(
         "Action needed"
             + due().map(day -> " by " + MailDates.brief(day)).orElse("")
-            + ": "
-            + review
-            + " information request",
-        "We need information for our "
-            + review
-            + " about a person who may be known to "
+            + ": information request",
+        "We need information about a person who may be known to "
             + agency
-            + ". "
+            + ". The type of review is “"
+            + review
+            + "”. "
             + SECURE_RECORDS
             + " and send your return"
             + by()

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.Test;
 class MailTest {
   private static final Instant NOW = TestStore.NOW;
   private static final String REQUEST =
-      "officer: Action needed by 27 January: Rapid review information request (case)";
+      "officer: Action needed by 27 January: information request (case)";
 
   /** Sets up the panel and gives these people an email address. */
   private static PanelFixture withEmailAddresses(TestStore db, String... people) {

@@ -103,21 +103,15 @@ public record CaseOverviewBuilder(
 
   /** Whether the decision's stage is complete and a later one has something recorded. */
   private static boolean hasMovedOn(ReviewProgress progress) {
-    List<ReviewStage> fromDecision =
-        progress.stages().stream()
-            .dropWhile(
-                stage ->
-                    progress
-                        .outcome()
-                        .filter(made -> stage.contains(made.decision().step().id()))
-                        .isEmpty())
-            .toList();
-    return !fromDecision.isEmpty()
-        && fromDecision.get(0).state() == ReviewStage.State.COMPLETED
-        && fromDecision.stream()
-            .skip(1)
-            .flatMap(stage -> stage.steps().stream())
-            .anyMatch(step -> step.state() == StepStatus.State.MET);
+    return progress
+        .outcome()
+        .map(ReviewOutcome::decision)
+        .filter(decision -> hasWorkAfter(decision, progress))
+        .stream()
+        .flatMap(
+            decision ->
+                progress.stages().stream().filter(stage -> stage.contains(decision.step().id())))
+        .anyMatch(stage -> stage.state() == ReviewStage.State.COMPLETED);
   }
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */
@@ -136,7 +130,7 @@ public record CaseOverviewBuilder(
 
   /**
    * Returns the steps whose returns matter now: all of them until the decision, and afterwards
-   * those that are open and hold up a stage.
+   * those that are open in a stage, until the review leaves them behind.
    */
   private Stream<StepStatus> currentReturns(ReviewStatus review, ReviewProgress progress) {
     return review.steps().stream()
@@ -147,7 +141,25 @@ public record CaseOverviewBuilder(
             step ->
                 progress.outcome().isEmpty()
                     ? step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET
-                    : step.state() == StepStatus.State.OPEN && progress.isInStage(step));
+                    : step.state() == StepStatus.State.OPEN
+                        && progress.isInStage(step)
+                        && !isLeftBehind(step, review, progress));
+  }
+
+  private static boolean isLeftBehind(
+      StepStatus returns, ReviewStatus review, ReviewProgress progress) {
+    return returns.owedAfterDecision()
+        ? review.hasNoUseFor(returns)
+        : hasWorkAfter(returns, progress);
+  }
+
+  /** Whether something is recorded in a later stage than the step's. */
+  private static boolean hasWorkAfter(StepStatus step, ReviewProgress progress) {
+    return progress.stages().stream()
+        .dropWhile(stage -> !stage.contains(step.step().id()))
+        .skip(1)
+        .flatMap(stage -> stage.steps().stream())
+        .anyMatch(later -> later.state() == StepStatus.State.MET);
   }
 
   /** Sorts out the review's tasks. Returns that have a table of their own are not listed again. */

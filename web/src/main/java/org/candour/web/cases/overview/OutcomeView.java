@@ -16,7 +16,7 @@ import org.candour.engine.reports.SendingRule;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.common.Link;
-import org.candour.web.common.Urls;
+import org.candour.web.meetings.MeetingPage;
 import org.candour.web.reviews.reports.ReportSummary;
 
 /**
@@ -105,15 +105,18 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         .filter(entry -> decision.sequence().equals(Optional.of(entry.sequence())))
         .flatMap(entry -> entry.event().basedOnSitting().stream())
         .findFirst()
-        .map(
+        .flatMap(
             sitting ->
+                view.meetings().stream()
+                    .filter(
+                        link ->
+                            link.meeting().equals(sitting.meeting())
+                                && link.step().equals(decision.step().id()))
+                    .findFirst())
+        .map(
+            link ->
                 Link.to(
                     "See the meeting and its minutes",
-                    Urls.of(
-                        "p",
-                        view.caller().user().partnership().value(),
-                        "meetings",
-                        sitting.body(),
-                        sitting.meeting())));
+                    MeetingPage.itemAddress(view.caller(), link)));
   }
 }

@@ -63,12 +63,21 @@ public record ReturnsPageBuilder(
     CaseReturns returns = new CaseReturns(view, files);
     List<ReturnsPage.Group> groups = new ArrayList<>();
     Optional<AgencyReturn> open = selected.or(this::firstReceived);
+    boolean anyBegun =
+        view.assessment().reviews().stream()
+            .flatMap(review -> review.steps().stream())
+            .anyMatch(step -> step.step().owner() instanceof Owner.ByAgency && hasBegun(step));
     for (ReviewStatus review : view.assessment().reviews()) {
       if (view.reads(review.review())) {
-        String current = RequestTarget.of(view, review, "").stepId();
+        // Returns that cannot be requested yet would be an empty section beside the live ones.
+        String upcoming = anyBegun ? "" : RequestTarget.of(view, review, "").stepId();
         review.steps().stream()
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-            .filter(step -> step.step().id().equals(current) || hasBegun(step))
+            .filter(
+                step ->
+                    hasBegun(step)
+                        || step.step().id().equals(upcoming)
+                        || review.openRequestFor(step.step().id()).isPresent())
             .forEach(step -> groups.add(group(review, step, returns, open, page)));
       }
     }

@@ -63,7 +63,8 @@ public record QuorumCard(
       heading = "Quorate" + forItem;
       summary = Sentence.capitalise(verdict.message().replaceFirst("^Quorate[:.] ?", ""));
     } else if (verdict.state() == QuorumVerdict.State.NOT_SET || verdict.needs().isEmpty()) {
-      summary = "Your policy sets no quorum.";
+      heading = "Chair";
+      summary = "";
     }
     return new QuorumCard(
         look,
@@ -84,6 +85,11 @@ public record QuorumCard(
             .flatMap(constitution -> constitution.quorumRule().stream())
             .map(ReasonView::of)
             .toList());
+  }
+
+  /** Whether there is neither a quorum to report on nor anything to say about the chair. */
+  public boolean isEmpty() {
+    return summary.isEmpty() && needs.isEmpty() && notes.isEmpty() && rules.isEmpty();
   }
 
   private static String remedy(QuorumVerdict verdict) {

@@ -69,7 +69,10 @@ public record ContactsPage(
         lines(view, StepItems.ForEach.PRACTITIONER),
         additions,
         view.isEditable() ? ContactUrls.list(view) + "/practitioner" : "",
-        view.steps().stream().map(step -> line(view, step)).toList(),
+        view.steps().stream()
+            .filter(step -> step.isOpen() || step.status().isDone())
+            .map(step -> line(view, step))
+            .toList(),
         PromiseLine.of(view, promise -> true),
         view.datesAhead().stream()
             .map(date -> new AnswerLine(LondonTime.format(date.day()), date.description()))
@@ -120,13 +123,7 @@ public record ContactsPage(
   private static StepLine line(ContactsView view, ContactsView.StepProgress step) {
     String name = stepName(view, step);
     if (!step.isOpen()) {
-      return new StepLine(
-          name,
-          "",
-          step.status().isDone()
-              ? new Badge(Badge.Look.DONE, "Completed")
-              : new Badge(Badge.Look.REST, "Cannot start yet"),
-          "");
+      return new StepLine(name, "", new Badge(Badge.Look.DONE, "Completed"), "");
     }
     Badge badge =
         step.status().due().stream()

@@ -61,7 +61,8 @@ class ContactPagesTest {
                           "contacts/contacts.vm",
                           view,
                           ContactsPage.of(view, List.of("T-2026-0002"))))
-                  .contains("This family also appears in", "No one has been named");
+                  .contains("This family also appears in", "No one has been named")
+                  .doesNotContain("Cannot start yet");
             });
   }
 
