@@ -18,7 +18,6 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The header shown on every page of a case.
@@ -96,10 +95,9 @@ public record CaseHeader(
   }
 
   /** Redirects a user who must make declarations before seeing the case. */
-  public static Response redirectToDeclarations(
-      Caller caller, CaseView view, @Nullable String done) {
-    String before = done == null ? "" : "?done=" + Urls.encode(done);
-    return PageResponses.redirectTo(url(caller, view.reference()) + "/declare" + before);
+  public static Response redirectToDeclarations(Caller caller, CaseView view) {
+
+    return PageResponses.redirectTo(url(caller, view.reference()) + "/declare");
   }
 
   /** Returns the URL of a case. */

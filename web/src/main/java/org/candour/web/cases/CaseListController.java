@@ -17,13 +17,11 @@ import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.jspecify.annotations.Nullable;
 
 /** Lists and searches cases. */
 @Path("p/{partnership}/cases")
@@ -42,16 +40,15 @@ public class CaseListController extends AbstractController {
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("stage") @DefaultValue("") String stage,
       @QueryParam("outcome") @DefaultValue("") String outcome,
-      @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done) {
+      @QueryParam("page") @DefaultValue("1") int page) {
     CaseListFilter filter =
         text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE;
     if (text.isBlank() && filter.isEmpty()) {
       ListService.CaseListView list =
           listService.browse(user(), Math.max(1, page)).orElseThrow(NotFoundException::new);
-      return render(list.caller(), SearchResults.listing(list.cases()), "", filter, done);
+      return render(list.caller(), SearchResults.listing(list.cases()), "", filter);
     }
-    return show(caller(), text, filter, page, done);
+    return show(caller(), text, filter, page);
   }
 
   /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
@@ -61,28 +58,23 @@ public class CaseListController extends AbstractController {
   public Response find(
       @FormParam("text") @DefaultValue("") String text,
       @FormParam("page") @DefaultValue("1") int page) {
-    return show(caller(), text, CaseListFilter.NONE, page, null);
+    return show(caller(), text, CaseListFilter.NONE, page);
   }
 
-  private Response show(
-      Caller caller, String text, CaseListFilter filter, int page, @Nullable String done) {
+  private Response show(Caller caller, String text, CaseListFilter filter, int page) {
     String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
     SearchResults results =
         filter.isEmpty()
             ? listService.search(caller.user(), wanted, Math.max(1, page))
             : SearchResults.listing(listService.cases(caller.user(), filter, Math.max(1, page)));
-    return render(caller, results, wanted, filter, done);
+    return render(caller, results, wanted, filter);
   }
 
   private Response render(
-      Caller caller,
-      SearchResults results,
-      String wanted,
-      CaseListFilter filter,
-      @Nullable String done) {
+      Caller caller, SearchResults results, String wanted, CaseListFilter filter) {
     return PageResponses.show(
         "cases/cases.vm",
-        Page.of(caller, MenuSection.CASES, "Cases").withBanner(FlashMessage.textFor(done)),
+        Page.of(caller, MenuSection.CASES, "Cases"),
         CaseListPage.of(results, caller, wanted, filter, clock.instant()));
   }
 }

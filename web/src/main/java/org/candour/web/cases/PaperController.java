@@ -32,7 +32,7 @@ public class PaperController extends AbstractController {
         caseService.paper(user(), reference, review, paper).orElseThrow(NotFoundException::new);
     Caller caller = view.view().caller();
     if (view.paper().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caller, view.view(), null);
+      return CaseHeader.redirectToDeclarations(caller, view.view());
     }
     PaperPage shown =
         PaperPage.of(view, view.paper().get(), CaseHeader.of(view.view(), "/documents"));

@@ -3,7 +3,6 @@ package org.candour.web.common;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Builds controller responses: rendered pages and redirects. */
 public final class PageResponses {
@@ -31,16 +30,6 @@ public final class PageResponses {
   /** Redirects with 303 See Other (post/redirect/get). */
   public static Response redirectTo(String address) {
     return Response.seeOther(URI.create(address)).build();
-  }
-
-  /**
-   * Redirects from a page that is now part of another.
-   *
-   * @param anchor the fragment of that part, with its "#"; empty to keep the request's own
-   * @param done the code of a flash message, which is at the top and so replaces the anchor
-   */
-  public static Response movedTo(String address, String anchor, @Nullable String done) {
-    return redirectTo(address + (done == null ? anchor : "?done=" + Urls.encode(done)));
   }
 
   /** Redirects to a page that shows the given flash message. */

@@ -23,13 +23,11 @@ import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Shows a partnership's people, the seats of its bodies, and its own journal. */
 @Path("p/{partnership}/people")
@@ -43,12 +41,12 @@ public class PeopleController extends AbstractController {
   @Inject PeopleService peopleService;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
+  public Response list() {
     Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
     return PageResponses.show(
         "people/people.vm",
-        PeopleUrls.page(caller, "People").withBanner(FlashMessage.textFor(done)),
+        PeopleUrls.page(caller, "People"),
         PeoplePage.of(
             view,
             view.manages()
@@ -63,7 +61,6 @@ public class PeopleController extends AbstractController {
   @Path("person")
   public Response person(
       @QueryParam("who") @DefaultValue("") String personId,
-      @QueryParam("done") @Nullable String done,
       @QueryParam("ended") @DefaultValue("") String ended) {
     Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
@@ -71,8 +68,7 @@ public class PeopleController extends AbstractController {
         new AppointmentFormatter(view).person(personId).orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "people/person.vm",
-        PeopleUrls.subpage(caller, new AppointmentFormatter(view).name(person))
-            .withBanner(FlashMessage.textFor(done)),
+        PeopleUrls.subpage(caller, new AppointmentFormatter(view).name(person)),
         PersonPage.of(person, view, uncoveredWork(ended, view, caller), caller));
   }
 

@@ -114,7 +114,7 @@ record WorkspaceBuilder(RequestContext request) {
     return task(
         ScrutinyWorkspace.TaskKind.BEGIN_AUDIT,
         type.id(),
-        "Begin the " + Sentence.uncapitalise(type.name()),
+        "Begin: " + type.name(),
         "Not begun",
         due);
   }
@@ -125,12 +125,9 @@ record WorkspaceBuilder(RequestContext request) {
         .map(
             work ->
                 work.completed() < work.total()
-                    ? "Finish the " + Sentence.uncapitalise(audit.type().name())
+                    ? "Finish: " + audit.type().name()
                     : "Write and submit your report")
-        .orElse(
-            audit.canSample()
-                ? "Choose the audit sample"
-                : "View the " + Sentence.uncapitalise(audit.type().name()));
+        .orElse(audit.canSample() ? "Choose the audit sample" : "View: " + audit.type().name());
   }
 
   /** Returns the person's own tasks. Their agency's are no part of scrutiny. */

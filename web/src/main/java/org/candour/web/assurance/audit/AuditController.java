@@ -34,7 +34,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The pages on which an audit is set up and its results are read. */
 @Path("p/{partnership}/cases/{reference}/audit")
@@ -52,13 +51,11 @@ public class AuditController extends AbstractController {
   @Inject MatterService matterService;
 
   @GET
-  public Response show(
-      @QueryParam("grade") @DefaultValue("") String grade,
-      @QueryParam("done") @Nullable String done) {
+  public Response show(@QueryParam("grade") @DefaultValue("") String grade) {
     AuditView view = open();
     return PageResponses.show(
         view.caseView().isLimited() ? "audit/request.vm" : "audit/audit.vm",
-        layout(view, view.caseView().title() + ": audit", done),
+        layout(view, view.caseView().title() + ": audit"),
         AuditPage.of(view, grade));
   }
 
@@ -74,17 +71,17 @@ public class AuditController extends AbstractController {
             .orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "audit/answers.vm",
-        layout(view, view.caseView().title() + ": answers", null),
+        layout(view, view.caseView().title() + ": answers"),
         AuditAnswersPage.of(view, question));
   }
 
   @GET
   @Path("questions")
-  public Response questions(@QueryParam("done") @Nullable String done) {
+  public Response questions() {
     AuditView view = openAsLead();
     return view.audit().isSent()
         ? PageResponses.redirectTo(AuditUrls.of(view).base())
-        : questionsFlow(view, done).show();
+        : questionsFlow(view).show();
   }
 
   /** Saves the questions, or copies those of the audit in the {@code from} field. */
@@ -95,7 +92,7 @@ public class AuditController extends AbstractController {
     AuditView view = openAsLead();
     AuditUrls urls = AuditUrls.of(view);
     FormData data = sent.is("do", "copy") ? AuditQuestionsPage.withStored(view, sent) : sent;
-    return questionsFlow(view, null)
+    return questionsFlow(view)
         .save(
             data,
             (merged, options) -> execute(AuditQuestionsPage.command(view, merged), options),
@@ -103,12 +100,12 @@ public class AuditController extends AbstractController {
             FlashMessage.AUDIT_QUESTIONS);
   }
 
-  private FormFlow questionsFlow(AuditView view, @Nullable String done) {
+  private FormFlow questionsFlow(AuditView view) {
     return FormFlow.of(
             form ->
                 new FormPage(
                     "audit/questions.vm",
-                    layout(view, "Audit questions", done),
+                    layout(view, "Audit questions"),
                     AuditQuestionsPage.of(view, otherAudits(view))))
         .editing(AuditQuestionsPage.withStored(view, FormData.empty()))
         .controls(AuditQuestionsPage.controls(view));
@@ -137,11 +134,10 @@ public class AuditController extends AbstractController {
 
   @GET
   @Path("subjects/{subject}")
-  public Response subject(
-      @PathParam("subject") String subject, @QueryParam("done") @Nullable String done) {
+  public Response subject(@PathParam("subject") String subject) {
     AuditView view = openAsLead();
     require(subject.equals(AuditUrls.NEW) || view.audit().topic(subject).isPresent());
-    return subjectFlow(view, subject, done).show();
+    return subjectFlow(view, subject).show();
   }
 
   @POST
@@ -149,7 +145,7 @@ public class AuditController extends AbstractController {
   public Response saveSubject(@PathParam("subject") String subject, FormData data) {
     AuditView view = openAsLead();
     AuditUrls urls = AuditUrls.of(view);
-    return subjectFlow(view, subject, null)
+    return subjectFlow(view, subject)
         .save(
             data,
             (merged, options) -> execute(AuditSubjectPage.command(subject, merged), options),
@@ -159,13 +155,13 @@ public class AuditController extends AbstractController {
                 : FlashMessage.AUDIT_SUBJECT);
   }
 
-  private FormFlow subjectFlow(AuditView view, String subject, @Nullable String done) {
+  private FormFlow subjectFlow(AuditView view, String subject) {
     require(view.audit().rules().hasSubjects());
     return FormFlow.of(
             form ->
                 new FormPage(
                     "audit/subject.vm",
-                    layout(view, "Subject of the audit", done),
+                    layout(view, "Subject of the audit"),
                     AuditSubjectPage.of(view, subject, form)))
         .editing(
             view.audit().topic(subject).map(AuditSubjectPage::prefill).orElseGet(FormData::empty))
@@ -175,10 +171,8 @@ public class AuditController extends AbstractController {
   /** Shows the concerns, and the form for a new one with {@code about} selected. */
   @GET
   @Path("concerns")
-  public Response concerns(
-      @QueryParam("about") @DefaultValue("") String about,
-      @QueryParam("done") @Nullable String done) {
-    return concernsFlow(open(), "", done).show(FormData.empty().with(ABOUT.name(), about));
+  public Response concerns(@QueryParam("about") @DefaultValue("") String about) {
+    return concernsFlow(open(), "").show(FormData.empty().with(ABOUT.name(), about));
   }
 
   /** Raises a concern, or updates the one in the {@code concern} field. */
@@ -194,7 +188,7 @@ public class AuditController extends AbstractController {
   }
 
   private Response raiseConcern(AuditView view, FormData data) {
-    return concernsFlow(view, "", null)
+    return concernsFlow(view, "")
         .controls(ABOUT, sharedOn(""))
         .submit(
             data,
@@ -221,7 +215,7 @@ public class AuditController extends AbstractController {
             data.text(prefix + AuditFields.SHARED_WITH),
             sharedOn(prefix).find(data),
             data.text(prefix + AuditFields.ACTION));
-    return concernsFlow(view, prefix, null)
+    return concernsFlow(view, prefix)
         .controls(sharedOn(prefix))
         .submit(
             data,
@@ -235,13 +229,13 @@ public class AuditController extends AbstractController {
   }
 
   /** Starts the flow of the form whose field names have this prefix. */
-  private FormFlow concernsFlow(AuditView view, String prefix, @Nullable String done) {
+  private FormFlow concernsFlow(AuditView view, String prefix) {
     FormFlow flow =
         FormFlow.of(
             form ->
                 new FormPage(
                     "audit/concerns.vm",
-                    layout(view, "Urgent concerns", done),
+                    layout(view, "Urgent concerns"),
                     AuditConcernsPage.of(view, form)));
     AuditFields.ALL.forEach(field -> flow.refusalAt(field.id(), prefix + field.id()));
     return flow;
@@ -261,7 +255,7 @@ public class AuditController extends AbstractController {
     return auditService.execute(user(), reference, command, options);
   }
 
-  private Page layout(AuditView view, String title, @Nullable String done) {
-    return AuditLayout.of(view, title, homeService).withBanner(FlashMessage.textFor(done));
+  private Page layout(AuditView view, String title) {
+    return AuditLayout.of(view, title, homeService);
   }
 }

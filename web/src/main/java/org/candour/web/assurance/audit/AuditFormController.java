@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.assurance.audit.AuditFormView;
@@ -25,7 +24,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The pages on which an agency answers an audit, and on which its grades are moderated. */
 @Path("p/{partnership}/cases/{reference}/audit")
@@ -37,12 +35,9 @@ public class AuditFormController extends AbstractController {
 
   @GET
   @Path("forms/{agency}/{subject}")
-  public Response form(
-      @PathParam("agency") String agency,
-      @PathParam("subject") String subject,
-      @QueryParam("done") @Nullable String done) {
+  public Response form(@PathParam("agency") String agency, @PathParam("subject") String subject) {
     AuditFormView view = open(agency, subject);
-    return answerFlow(view, FlashMessage.textFor(done)).show();
+    return answerFlow(view).show();
   }
 
   /** Sends the form, or saves it and goes where the {@code do} field says. */
@@ -61,7 +56,7 @@ public class AuditFormController extends AbstractController {
           case "concern" -> urls.concerns() + "?about=" + Urls.encode(agency + "/" + subject);
           default -> urls.form(agency, subject);
         };
-    return answerFlow(view, "")
+    return answerFlow(view)
         .save(
             form,
             (data, options) ->
@@ -80,7 +75,7 @@ public class AuditFormController extends AbstractController {
             sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED);
   }
 
-  private FormFlow answerFlow(AuditFormView view, String banner) {
+  private FormFlow answerFlow(AuditFormView view) {
     Audit audit = view.of().audit();
     String title = "Audit form: " + view.subject().label();
     return AuditAnswerFields.flow(
@@ -88,7 +83,7 @@ public class AuditFormController extends AbstractController {
             form ->
                 new FormPage(
                     "audit/form.vm",
-                    AuditLayout.of(view.of(), title, homeService).withBanner(banner),
+                    AuditLayout.of(view.of(), title, homeService),
                     AuditFormPage.toAnswer(view)))
         .editing(AuditAnswerFields.prefill(audit, view::to))
         .check(data -> AuditAnswerFields.contradictions(audit, data));

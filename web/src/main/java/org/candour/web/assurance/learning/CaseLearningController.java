@@ -27,7 +27,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
-import org.jspecify.annotations.Nullable;
 
 /** The learning forms of a case or matter. They open from its Actions and learning tab. */
 @Path("p/{partnership}/cases/{reference}/learning")
@@ -59,11 +58,11 @@ public class CaseLearningController extends AbstractController {
   public record SurveyLinksPage(CaseHeader head, List<Link> links) {}
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     CaseLearning learning = open();
     return route(learning)
         .map(route -> route.flow().editing(route.initial()).show())
-        .orElseGet(() -> PageResponses.movedTo(tabUrl(learning), "#learning", done));
+        .orElseGet(() -> PageResponses.redirectTo(tabUrl(learning) + "#learning"));
   }
 
   @POST

@@ -34,7 +34,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** The partnership's Learning pages: findings, bulletins and learning events. */
 @Path("p/{partnership}/learning")
@@ -86,9 +85,8 @@ public class LearningController extends AbstractController {
 
   @GET
   @Path("shared/{learningItem}")
-  public Response show(
-      @PathParam("learningItem") String id, @QueryParam("done") @Nullable String done) {
-    return flow(open(id), FlashMessage.textFor(done)).show();
+  public Response show(@PathParam("learningItem") String id) {
+    return flow(open(id)).show();
   }
 
   /** Reminds agencies, names an attendee or confirms a briefing. */
@@ -98,7 +96,7 @@ public class LearningController extends AbstractController {
     SharedLearning item = open(id);
     String url = LearningUrls.shared(item.caller(), id);
     if (data.is("do", "remind")) {
-      return flow(item, "")
+      return flow(item)
           .submit(
               data,
               options ->
@@ -113,7 +111,7 @@ public class LearningController extends AbstractController {
         namesAttendee(data)
             ? List.of(AGENCY, ATTENDEE, ROLE)
             : List.of(AGENCY, BRIEFED, BRIEFED_ON);
-    return flow(item, "")
+    return flow(item)
         .controls(controls)
         .submit(
             data,
@@ -140,12 +138,11 @@ public class LearningController extends AbstractController {
   }
 
   /** The page title holds no typed text. */
-  private static FormFlow flow(SharedLearning item, String banner) {
+  private static FormFlow flow(SharedLearning item) {
     String title = item.bulletin().isPresent() ? "Learning bulletin" : "Learning event";
     Page layout =
         Page.of(item.caller(), MenuSection.LEARNING, title)
-            .withBreadcrumbs(Link.to("Bulletins and events", LearningUrls.shared(item.caller())))
-            .withBanner(banner);
+            .withBreadcrumbs(Link.to("Bulletins and events", LearningUrls.shared(item.caller())));
     return FormFlow.of(
         form -> new FormPage("learning/shared.vm", layout, SharedLearningPage.of(item)));
   }

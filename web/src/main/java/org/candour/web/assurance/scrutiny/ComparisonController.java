@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
@@ -17,14 +16,12 @@ import org.candour.application.reporting.late.LateListService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.reporting.board.LateTable;
 import org.candour.web.reporting.comparison.AbstractComparisonController;
 import org.candour.web.reporting.comparison.ComparisonPage;
-import org.jspecify.annotations.Nullable;
 
 /** The pages that cover all of a scrutineer's partnerships. Anyone else gets 404. */
 @Path("scrutiny")
@@ -113,10 +110,10 @@ public class ComparisonController extends AbstractComparisonController {
 
   @GET
   @Path("diary")
-  public Response diary(@QueryParam("done") @Nullable String done) {
+  public Response diary() {
     return PageResponses.show(
         "scrutiny/diary.vm",
-        WorkspaceUrls.page(ScrutineerMenu.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
+        WorkspaceUrls.page(ScrutineerMenu.DIARY, "Diary"),
         DiaryPage.of(workspaces(), today()));
   }
 

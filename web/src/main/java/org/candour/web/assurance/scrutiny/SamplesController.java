@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.assurance.scrutiny.ScrutinyService;
@@ -16,10 +15,8 @@ import org.candour.application.common.request.Caller;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Samples drawn outside an audit, through the API or an earlier release. The scrutineer and the
@@ -48,8 +45,7 @@ public class SamplesController extends AbstractController {
   @GET
   @Path("{place: \\d{1,9}}")
   @RateLimited(RateLimit.COMPARISON)
-  public Response showSample(
-      @PathParam("place") long sequence, @QueryParam("done") @Nullable String done) {
+  public Response showSample(@PathParam("place") long sequence) {
     Caller caller = caller();
     SampleView view =
         scrutinyService.sample(caller.user(), sequence).orElseThrow(NotFoundException::new);
@@ -59,8 +55,7 @@ public class SamplesController extends AbstractController {
         ScrutinyUrls.page(caller, page.title())
             .withBreadcrumbs(
                 Link.to("Scrutiny", ScrutinyUrls.reviews(caller)),
-                Link.to("Audits", WorkspaceUrls.audits(caller)))
-            .withBanner(FlashMessage.textFor(done)),
+                Link.to("Audits", WorkspaceUrls.audits(caller))),
         page);
   }
 }

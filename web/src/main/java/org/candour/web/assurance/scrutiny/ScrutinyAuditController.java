@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
@@ -41,7 +40,6 @@ import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The pages of a scrutineer's audits in one partnership: their list, samples and worksheets. */
 @Path("p/{partnership}/scrutiny/audits")
@@ -83,14 +81,13 @@ public class ScrutinyAuditController extends AbstractController {
 
   @GET
   @Path("{reference}")
-  public Response audit(@QueryParam("done") @Nullable String done) {
+  public Response audit() {
     ScrutinyAuditView audit = openAudit();
     String concept =
         ComparisonService.concepts(List.of(audit.caller().framework())).stream()
             .findFirst()
             .orElse("");
-    return sampleFlow(audit, FlashMessage.textFor(done))
-        .show(SampleForm.defaults(today()).with(SampleForm.CONCEPT, concept));
+    return sampleFlow(audit).show(SampleForm.defaults(today()).with(SampleForm.CONCEPT, concept));
   }
 
   /** Draws the sample, or only counts the eligible cases. */
@@ -99,7 +96,7 @@ public class ScrutinyAuditController extends AbstractController {
   @RateLimited(RateLimit.COMPARISON)
   public Response sample(FormData data) {
     ScrutinyAuditView audit = openAudit();
-    FormFlow flow = sampleFlow(audit, "");
+    FormFlow flow = sampleFlow(audit);
     if (data.is("do", "count")) {
       return flow.ifValid(data, () -> flow.show(data));
     }
@@ -118,9 +115,9 @@ public class ScrutinyAuditController extends AbstractController {
         draw.frame(), draw.size(), draw.seed(), data.is("blind", "yes"));
   }
 
-  private FormFlow sampleFlow(ScrutinyAuditView audit, String banner) {
+  private FormFlow sampleFlow(ScrutinyAuditView audit) {
     SampleForm sample = new SampleForm(audit.caller().framework());
-    Page layout = WorkspaceUrls.page(audit.caller(), title(audit)).withBanner(banner);
+    Page layout = WorkspaceUrls.page(audit.caller(), title(audit));
     return sample.flow(
         form ->
             new FormPage(
@@ -141,10 +138,9 @@ public class ScrutinyAuditController extends AbstractController {
 
   @GET
   @Path("{reference}/worksheets/{place: \\d{1,9}}")
-  public Response worksheet(
-      @PathParam("place") int position, @QueryParam("done") @Nullable String done) {
+  public Response worksheet(@PathParam("place") int position) {
     Worksheet sheet = openWorksheet(position);
-    return worksheetFlow(sheet, FlashMessage.textFor(done)).show();
+    return worksheetFlow(sheet).show();
   }
 
   /** Saves the worksheet, ends its blind stage or leaves the case out, according to {@code do}. */
@@ -153,7 +149,7 @@ public class ScrutinyAuditController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response saveWorksheet(@PathParam("place") int position, FormData sent) {
     Worksheet sheet = openWorksheet(position);
-    return worksheetFlow(sheet, "").merge(sent, data -> submitWorksheet(sheet, data));
+    return worksheetFlow(sheet).merge(sent, data -> submitWorksheet(sheet, data));
   }
 
   private Response submitWorksheet(Worksheet sheet, FormData sent) {
@@ -174,7 +170,7 @@ public class ScrutinyAuditController extends AbstractController {
           default -> throw new BadRequestException();
         };
     boolean reveals = command instanceof ScrutinyAuditCommand.RecordOwnDecision;
-    return worksheetFlow(sheet, "")
+    return worksheetFlow(sheet)
         .check(data -> answers.errors())
         .submit(
             sent.is("do", "conflict") ? withSaved(sheet, sent) : sent,
@@ -194,8 +190,8 @@ public class ScrutinyAuditController extends AbstractController {
     return data;
   }
 
-  private static FormFlow worksheetFlow(Worksheet sheet, String banner) {
-    Page layout = below(sheet.audit(), "Worksheet for " + sheet.reference()).withBanner(banner);
+  private static FormFlow worksheetFlow(Worksheet sheet) {
+    Page layout = below(sheet.audit(), "Worksheet for " + sheet.reference());
     return FormFlow.of(
             form -> new FormPage("scrutiny/worksheet.vm", layout, WorksheetPage.of(sheet, form)))
         .editing(saved(sheet))

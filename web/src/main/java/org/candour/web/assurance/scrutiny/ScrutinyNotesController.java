@@ -47,10 +47,8 @@ public class ScrutinyNotesController extends AbstractController {
   @Inject CaseService caseService;
 
   @GET
-  public Response read(
-      @QueryParam("note") @Nullable String kind, @QueryParam("done") @Nullable String done) {
-    return flow(openCase(), FlashMessage.textFor(done))
-        .show(FormData.empty().with(KIND.name(), kind == null ? "" : kind));
+  public Response read(@QueryParam("note") @Nullable String kind) {
+    return flow(openCase()).show(FormData.empty().with(KIND.name(), kind == null ? "" : kind));
   }
 
   /** Adds a note, or answers a challenge and returns to the page that showed it. */
@@ -58,7 +56,7 @@ public class ScrutinyNotesController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(FormData data) {
     CaseView view = openCase();
-    FormFlow flow = flow(view, "").reloading(() -> flow(openCase(), ""));
+    FormFlow flow = flow(view).reloading(() -> flow(openCase()));
     String here = CaseHeader.url(view.caller(), reference) + "/scrutiny";
     if (ChallengeAnswerForm.isSent(data)) {
       String next = DeclarationLinks.returnPath(view.caller(), data.text("next")).orElse(here);
@@ -96,8 +94,8 @@ public class ScrutinyNotesController extends AbstractController {
             "The text must be " + FieldKind.LONGEST_NARRATIVE + " characters or fewer");
   }
 
-  private static FormFlow flow(CaseView view, String banner) {
-    Page layout = CaseHeader.subpage(view, view.title() + ": scrutiny").withBanner(banner);
+  private static FormFlow flow(CaseView view) {
+    Page layout = CaseHeader.subpage(view, view.title() + ": scrutiny");
     return FormFlow.of(
         form -> new FormPage("scrutiny/notes.vm", layout, ScrutinyNotesPage.of(view)));
   }

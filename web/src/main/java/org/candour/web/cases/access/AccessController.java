@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
@@ -27,7 +26,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The page that manages access to a case. It is for users who answer access requests or record
@@ -45,8 +43,8 @@ public class AccessController extends AbstractController {
   @Inject HomeService homeService;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return flow(caller(), FlashMessage.textFor(done)).show();
+  public Response show() {
+    return flow(caller()).show();
   }
 
   /** Redirects a GET on a form's action URL to the page, provided that the caller may see it. */
@@ -68,7 +66,7 @@ public class AccessController extends AbstractController {
   public Response submit(@PathParam("what") String action, FormData data) {
     Caller caller = caller();
     AccessForm form = new AccessForm(action, data);
-    FormFlow flow = form.addChecks(flow(caller, ""));
+    FormFlow flow = form.addChecks(flow(caller));
     return flow.ifValid(data, () -> execute(caller, form, flow));
   }
 
@@ -90,11 +88,11 @@ public class AccessController extends AbstractController {
             AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT);
   }
 
-  private FormFlow flow(Caller caller, String banner) {
-    return FormFlow.of(form -> page(caller, banner));
+  private FormFlow flow(Caller caller) {
+    return FormFlow.of(form -> page(caller));
   }
 
-  private FormPage page(Caller caller, String banner) {
+  private FormPage page(Caller caller) {
     AccessView view = view(caller);
     Optional<BusinessUnitContact> contact =
         caller.canManageAccounts()
@@ -102,8 +100,7 @@ public class AccessController extends AbstractController {
             : homeService.contact(caller.user(), reference);
     return new FormPage(
         "access/access.vm",
-        CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case")
-            .withBanner(banner),
+        CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case"),
         AccessPage.of(view, CaseHeader.url(caller, view.reference()), contact));
   }
 

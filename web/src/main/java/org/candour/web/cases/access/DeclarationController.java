@@ -28,7 +28,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Collects the declarations that a user must make before any part of a case is shown. */
 @Path("p/{partnership}/cases/{reference}/declare")
@@ -53,11 +52,9 @@ public class DeclarationController extends AbstractController {
   String person = "";
 
   @GET
-  public Response form(@QueryParam("done") @Nullable String done) {
+  public Response form() {
     CaseView view = openCase();
-    return required(view).isEmpty()
-        ? PageResponses.redirectTo(returnUrl(view))
-        : flow(view, FlashMessage.textFor(done)).show();
+    return required(view).isEmpty() ? PageResponses.redirectTo(returnUrl(view)) : flow(view).show();
   }
 
   @POST
@@ -65,8 +62,8 @@ public class DeclarationController extends AbstractController {
     CaseView view = openCase();
     PersonId declarer = otherPerson(view).orElse(view.caller().user().person());
     Response response =
-        flow(view, "")
-            .reloading(() -> flow(openCase(), ""))
+        flow(view)
+            .reloading(() -> flow(openCase()))
             .submit(
                 data,
                 options ->
@@ -102,22 +99,22 @@ public class DeclarationController extends AbstractController {
         .orElse(CaseHeader.url(view.caller(), view.reference()));
   }
 
-  private FormFlow flow(CaseView view, String banner) {
+  private FormFlow flow(CaseView view) {
     Control<List<String>> statements =
         Control.checkboxes(FIELD)
             .required(INCOMPLETE)
             .check(ticked -> ticked.containsAll(required(view)), INCOMPLETE);
-    return FormFlow.of(form -> page(view, banner))
+    return FormFlow.of(form -> page(view))
         .controls(statements)
         .refusals(reasons -> reasons.stream().map(reason -> FieldError.of(reason, FIELD)).toList());
   }
 
-  private FormPage page(CaseView view, String banner) {
+  private FormPage page(CaseView view) {
     DeclarationService.Briefing briefing =
         declarationService.briefing(user(), reference).orElseThrow(NotFoundException::new);
     return new FormPage(
         "access/declare.vm",
-        CaseHeader.subpage(view, "Declare any interests").withBanner(banner),
+        CaseHeader.subpage(view, "Declare any interests"),
         DeclarationPage.of(view, briefing, otherPerson(view), returnUrl(view)));
   }
 }

@@ -30,7 +30,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.reviews.contacts.ContactsPage;
-import org.jspecify.annotations.Nullable;
 
 /** Shows the family and the merged chronology, and lets the business unit change the family. */
 @Path("p/{partnership}/cases/{reference}/family")
@@ -46,38 +45,32 @@ public class FamilyController extends AbstractController {
       @QueryParam("show") @DefaultValue("") String show,
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("member") @DefaultValue("") String member,
-      @QueryParam("page") @DefaultValue("") String page,
-      @QueryParam("done") @Nullable String done) {
+      @QueryParam("page") @DefaultValue("") String page) {
     int number = page.matches("[0-9]{1,6}") ? Integer.parseInt(page) : 1;
     return showFamily(
         "family/family.vm",
         "Family and chronology",
         ReadKind.PAPER,
-        new ChronologyFilter(show, agency, member, number),
-        done);
+        new ChronologyFilter(show, agency, member, number));
   }
 
   @GET
   @Path("list")
   public Response list() {
     return showFamily(
-        "family/list.vm", "Family and household", ReadKind.CASE, ChronologyFilter.none(), null);
+        "family/list.vm", "Family and household", ReadKind.CASE, ChronologyFilter.none());
   }
 
   /** A user who does not read the case in full goes to its first page, which has their part. */
   private Response showFamily(
-      String template,
-      String title,
-      ReadKind kind,
-      ChronologyFilter filter,
-      @Nullable String done) {
+      String template, String title, ReadKind kind, ChronologyFilter filter) {
     CaseView view = openCase(kind);
     if (view.isLimited() || !view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
     }
     return PageResponses.show(
         template,
-        CaseHeader.subpage(view, title).withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view, title),
         FamilyPage.of(
             view,
             filter,
@@ -89,10 +82,8 @@ public class FamilyController extends AbstractController {
 
   @GET
   @Path("add")
-  public Response addForm(@QueryParam("done") @Nullable String done) {
-    return new FamilyMemberForm(openToChange(), Optional.empty(), FormData.empty())
-        .flow(FlashMessage.textFor(done))
-        .show();
+  public Response addForm() {
+    return new FamilyMemberForm(openToChange(), Optional.empty(), FormData.empty()).flow().show();
   }
 
   @POST
@@ -108,7 +99,7 @@ public class FamilyController extends AbstractController {
   public Response changeForm(@PathParam("member") String member) {
     CaseView view = openToChange();
     return new FamilyMemberForm(view, Optional.of(find(view, member)), FormData.empty())
-        .flow("")
+        .flow()
         .show();
   }
 
@@ -123,7 +114,7 @@ public class FamilyController extends AbstractController {
   }
 
   private Response save(FamilyMemberForm form, String next, FlashMessage message) {
-    FormFlow flow = form.flow("");
+    FormFlow flow = form.flow();
     FormData data = form.submitted();
     if (!form.conflicts().isEmpty()) {
       return flow.conflict(data, form.errors());

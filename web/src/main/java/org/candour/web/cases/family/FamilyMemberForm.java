@@ -126,8 +126,8 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
             && value.displayText().equals(view.family().subjects().get(0).id()));
   }
 
-  FormFlow flow(String banner) {
-    Page layout = CaseHeader.subpage(view, title()).withBanner(banner);
+  FormFlow flow() {
+    Page layout = CaseHeader.subpage(view, title());
     return FormFlow.of(form -> new FormPage("family/member.vm", layout, page(form.errors())))
         .check(data -> errors())
         .refusals(reasons -> reasons.stream().map(this::toError).toList());

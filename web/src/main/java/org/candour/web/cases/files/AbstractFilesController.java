@@ -9,25 +9,23 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FilesView;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Base controller for the page that lists the files of a case or a meeting. */
 @Controller
 public abstract class AbstractFilesController extends AbstractController {
   @Inject AttachmentService attachments;
 
-  Response filesPage(AttachmentTarget target, String to, String replaces, @Nullable String done) {
+  Response filesPage(AttachmentTarget target, String to, String replaces) {
     FilesView view = attachments.list(user(), target).orElseThrow(NotFoundException::new);
     if (view.inCase().filter(caseView -> !caseView.toDeclare().isEmpty()).isPresent()) {
       return PageResponses.redirectTo(FilesPageLayout.of(view).parentUrl() + "/declare");
     }
     FilesPageLayout layout = FilesPageLayout.of(view, target);
-    Page page = layout.page().withBanner(FlashMessage.textFor(done));
+    Page page = layout.page();
     FilesPage files = FilesPage.of(view, layout, to, replaces, List.of());
     return FormFlow.of(form -> new FormPage(layout.template(), page, files)).show();
   }

@@ -8,7 +8,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the files of a case. */
 @Path("p/{partnership}/cases/{reference}/files")
@@ -23,8 +22,7 @@ public class CaseFilesController extends AbstractFilesController {
   @GET
   public Response show(
       @QueryParam("to") @DefaultValue("") String to,
-      @QueryParam("replaces") @DefaultValue("") String replaces,
-      @QueryParam("done") @Nullable String done) {
-    return filesPage(new AttachmentTarget.InCase(reference), to, replaces, done);
+      @QueryParam("replaces") @DefaultValue("") String replaces) {
+    return filesPage(new AttachmentTarget.InCase(reference), to, replaces);
   }
 }

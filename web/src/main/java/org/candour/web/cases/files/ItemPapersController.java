@@ -10,7 +10,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the papers of an agenda item. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}/papers")
@@ -28,10 +27,8 @@ public class ItemPapersController extends AbstractFilesController {
 
   /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
   @GET
-  public Response show(
-      @QueryParam("replaces") @DefaultValue("") String replaces,
-      @QueryParam("done") @Nullable String done) {
+  public Response show(@QueryParam("replaces") @DefaultValue("") String replaces) {
     return filesPage(
-        new AttachmentTarget.AtMeeting(body, meeting, Optional.of(item)), "", replaces, done);
+        new AttachmentTarget.AtMeeting(body, meeting, Optional.of(item)), "", replaces);
   }
 }

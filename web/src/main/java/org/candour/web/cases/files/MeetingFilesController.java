@@ -9,7 +9,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the files of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/files")
@@ -24,9 +23,7 @@ public class MeetingFilesController extends AbstractFilesController {
 
   /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
   @GET
-  public Response show(
-      @QueryParam("replaces") @DefaultValue("") String replaces,
-      @QueryParam("done") @Nullable String done) {
-    return filesPage(new AttachmentTarget.AtMeeting(body, meeting), "", replaces, done);
+  public Response show(@QueryParam("replaces") @DefaultValue("") String replaces) {
+    return filesPage(new AttachmentTarget.AtMeeting(body, meeting), "", replaces);
   }
 }

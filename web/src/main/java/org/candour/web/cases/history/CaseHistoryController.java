@@ -6,15 +6,12 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
-import org.jspecify.annotations.Nullable;
 
 /** Shows a case's History tab. */
 @Path("p/{partnership}/cases/{reference}/history")
@@ -24,14 +21,14 @@ public class CaseHistoryController extends AbstractController {
   @Inject CaseOverviewService caseOverviewService;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     CaseOverviewService.CaseHistory history =
         caseOverviewService.history(user(), reference).orElseThrow(NotFoundException::new);
     CaseView view = history.view();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(view.caller(), view, done);
+      return CaseHeader.redirectToDeclarations(view.caller(), view);
     }
     NotesPanel panel = NotesPanel.of(view, history.notes(), false, LondonTime.dayOf(now()));
-    return HistoryTab.flow(view, panel, FlashMessage.textFor(done)).show();
+    return HistoryTab.flow(view, panel).show();
   }
 }

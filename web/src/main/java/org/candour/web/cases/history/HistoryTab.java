@@ -9,12 +9,12 @@ import org.candour.web.common.form.FormPage;
 /** View model of a case's History tab: its entries, with the notes beside them. */
 public record HistoryTab(HistoryPage history, NotesPanel notes) {
   /** Returns the flow of the tab's note forms. */
-  static FormFlow flow(CaseView view, NotesPanel notes, String banner) {
+  static FormFlow flow(CaseView view, NotesPanel notes) {
     return FormFlow.of(
         form ->
             new FormPage(
                 "cases/history.vm",
-                CaseHeader.subpage(view, view.title() + ": history").withBanner(banner),
+                CaseHeader.subpage(view, view.title() + ": history"),
                 new HistoryTab(HistoryPage.of(view), notes)));
   }
 

@@ -27,7 +27,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The forms on the History tab for shared notes, and for the user's private notes and tasks. */
 @Path("p/{partnership}/cases/{reference}/notes")
@@ -42,13 +41,11 @@ public class NotesController extends AbstractController {
 
   /** Shows the tab with the form for the note that the query names, or else redirects to it. */
   @GET
-  public Response notes(
-      @QueryParam("note") @DefaultValue("") String note,
-      @QueryParam("done") @Nullable String done) {
+  public Response notes(@QueryParam("note") @DefaultValue("") String note) {
     CaseOverviewService.CaseHistory history = openHistory();
     CaseView view = history.view();
     if (note.isEmpty() || !view.toDeclare().isEmpty()) {
-      return PageResponses.movedTo(HistoryTab.url(view), "", done);
+      return PageResponses.redirectTo(HistoryTab.url(view));
     }
     return flow(view, history.notes(), findNote(history.notes(), note)).show();
   }
@@ -111,7 +108,7 @@ public class NotesController extends AbstractController {
 
   private FormFlow flow(CaseView view, List<PrivateNote> notes, Optional<PrivateNote> edited) {
     return HistoryTab.flow(
-            view, NotesPanel.of(view, notes, edited.isPresent(), LondonTime.dayOf(now())), "")
+            view, NotesPanel.of(view, notes, edited.isPresent(), LondonTime.dayOf(now())))
         .editing(edited.map(PrivateNoteForm::prefill).orElseGet(FormData::empty));
   }
 }

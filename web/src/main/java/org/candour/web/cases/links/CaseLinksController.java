@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseView;
@@ -21,7 +20,6 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the cases that are linked to a case, and links or unlinks one. */
 @Path("p/{partnership}/cases/{reference}/links")
@@ -34,12 +32,12 @@ public class CaseLinksController extends AbstractController {
   public record View(CaseHeader head, List<LinkedCaseLine> linked, List<Option> reasons) {}
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     CaseLinkService.Links links = open();
     CaseView view = links.view();
     return view.toDeclare().isEmpty()
-        ? flow(links, done).show()
-        : CaseHeader.redirectToDeclarations(view.caller(), view, null);
+        ? flow(links).show()
+        : CaseHeader.redirectToDeclarations(view.caller(), view);
   }
 
   @POST
@@ -48,7 +46,7 @@ public class CaseLinksController extends AbstractController {
     String here = CaseHeader.url(links.view().caller(), links.view().reference()) + "/links";
     String unlink = data.text("unlink");
     if (!unlink.isEmpty()) {
-      return flow(links, null)
+      return flow(links)
           .submit(
               data,
               options ->
@@ -57,7 +55,7 @@ public class CaseLinksController extends AbstractController {
               here,
               FlashMessage.CASES_UNLINKED);
     }
-    return flow(links, null)
+    return flow(links)
         .controls(CaseLinkControls.REFERENCE, CaseLinkControls.REASON)
         .submit(
             data,
@@ -76,14 +74,14 @@ public class CaseLinksController extends AbstractController {
     return caseLinkService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
-  private static FormFlow flow(CaseLinkService.Links links, @Nullable String done) {
+  private static FormFlow flow(CaseLinkService.Links links) {
     CaseView view = links.view();
     require(LinkedCase.canUnlink(view));
     return FormFlow.of(
         form ->
             new FormPage(
                 "cases/links.vm",
-                CaseHeader.subpage(view, "Related cases").withBanner(FlashMessage.textFor(done)),
+                CaseHeader.subpage(view, "Related cases"),
                 new View(
                     CaseHeader.of(view, "/links"),
                     LinkedCaseLine.all(links.cases(), view.caller()),

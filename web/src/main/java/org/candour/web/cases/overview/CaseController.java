@@ -31,7 +31,6 @@ import org.candour.web.cases.ManageCasePage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.cases.returns.ReturnsTab;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -50,24 +49,23 @@ public class CaseController extends AbstractController {
   @Inject ReturnsTab returnsTab;
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @QueryParam("review") @Nullable String review) {
+  public Response show(@QueryParam("review") @Nullable String review) {
     CaseOverviewService.CaseOverview overview =
         caseOverviewService.view(user(), reference).orElseThrow(NotFoundException::new);
     CaseView view = overview.view();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caller, view, done);
+      return CaseHeader.redirectToDeclarations(caller, view);
     }
-    Page frame = CaseHeader.page(caller, view.title()).withBanner(FlashMessage.textFor(done));
+    Page frame = CaseHeader.page(caller, view.title());
     if (view.isLimited()) {
-      return showLimited(view, done);
+      return showLimited(view);
     }
     if (view.assessment().reviews().isEmpty()) {
       // A referral without effect has no review to summarise. The list of steps says what to do.
       return PageResponses.show(
           "cases/steps.vm",
-          CaseHeader.subpage(view, view.title()).withBanner(frame.banner()),
+          CaseHeader.subpage(view, view.title()),
           new CasePageFactory(view).steps(""));
     }
     CaseHeader head =
@@ -89,7 +87,7 @@ public class CaseController extends AbstractController {
             matter ->
                 PageResponses.show(
                     "matters/matter.vm",
-                    CaseHeader.subpage(view, view.title()).withBanner(frame.banner()),
+                    CaseHeader.subpage(view, view.title()),
                     matter.with(page, view)))
         .orElseGet(() -> PageResponses.show("cases/case.vm", frame, page));
   }
@@ -103,7 +101,7 @@ public class CaseController extends AbstractController {
   }
 
   /** An agency contact whose only request this is gets no menu. */
-  private Response showLimited(CaseView view, @Nullable String done) {
+  private Response showLimited(CaseView view) {
     Caller caller = view.caller();
     List<ReturnView> requests =
         AgencyRequestCard.outstanding(view).stream()
@@ -111,10 +109,7 @@ public class CaseController extends AbstractController {
             .toList();
     Page frame =
         Page.of(
-                caller,
-                MenuSection.CASES,
-                requests.isEmpty() ? view.title() : "Information request")
-            .withBanner(FlashMessage.textFor(done));
+            caller, MenuSection.CASES, requests.isEmpty() ? view.title() : "Information request");
     boolean only =
         frame.agencyContact()
             && homeService.soleRequest(caller.user()).equals(Optional.of(view.reference()));
@@ -165,7 +160,7 @@ public class CaseController extends AbstractController {
     CaseView view = openCase();
     return view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(new CaseOverviewBuilder(view).taskUrl(review, step))
-        : CaseHeader.redirectToDeclarations(view.caller(), view, null);
+        : CaseHeader.redirectToDeclarations(view.caller(), view);
   }
 
   private Response showSubpage(String template, String title, Function<CaseView, Record> page) {
@@ -175,6 +170,6 @@ public class CaseController extends AbstractController {
             "cases/" + template + ".vm",
             CaseHeader.subpage(view, view.title() + ": " + title),
             page.apply(view))
-        : CaseHeader.redirectToDeclarations(view.caller(), view, null);
+        : CaseHeader.redirectToDeclarations(view.caller(), view);
   }
 }

@@ -78,7 +78,7 @@ public class AddReferralController extends AbstractController {
     CaseView opened = caseService.view(user(), target).orElseThrow(NotFoundException::new);
     return opened.toDeclare().isEmpty()
         ? action.apply(new AddReferralForm(referral, view.sent().orElseThrow(), opened))
-        : CaseHeader.redirectToDeclarations(view.caller(), opened, null);
+        : CaseHeader.redirectToDeclarations(view.caller(), opened);
   }
 
   /** A referral that was decided while the form was open, and the warnings typed in that form. */

@@ -65,7 +65,7 @@ public class CaseReferralController extends AbstractController {
   public Response show(@PathParam("place") long place) {
     CaseView view = openCase();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(view.caller(), view, null);
+      return CaseHeader.redirectToDeclarations(view.caller(), view);
     }
     CaseReferral referral = view.referrals().find(place).orElseThrow(NotFoundException::new);
     return PageResponses.show(

@@ -116,8 +116,7 @@ public class AgencyRequestController extends AbstractController {
     }
     FormFlow flow =
         FormFlow.of(
-            form ->
-                tab.page(tab.open(user(), reference), Optional.empty(), Optional.empty(), 1, ""));
+            form -> tab.page(tab.open(user(), reference), Optional.empty(), Optional.empty(), 1));
     return execute(
         view,
         flow,

@@ -37,7 +37,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Adds, edits and removes the entries of a return's chronology. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology")
@@ -66,14 +65,13 @@ public class ChronologyController extends AbstractController {
   String agency = "";
 
   @GET
-  public Response list(
-      @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
+  public Response list(@QueryParam("page") @DefaultValue("1") int page) {
     ReturnView view = open();
     Optional<DraftChronology> draft = unsent(view);
     if (draft.isEmpty()) {
       return PageResponses.redirectTo(ReturnPage.url(view));
     }
-    return flow(draft.get(), Math.max(1, page), "", FlashMessage.textFor(done)).show();
+    return flow(draft.get(), Math.max(1, page), "").show();
   }
 
   /** Shows the form for editing the entry at a position. */
@@ -207,15 +205,15 @@ public class ChronologyController extends AbstractController {
   }
 
   private static FormFlow flow(DraftChronology draft, String edited) {
-    return flow(draft, 1, edited, "");
+    return flow(draft, 1, edited);
   }
 
-  private static FormFlow flow(DraftChronology draft, int page, String edited, String banner) {
+  private static FormFlow flow(DraftChronology draft, int page, String edited) {
     return FormFlow.of(
         form ->
             new FormPage(
                 "returns/chronology.vm",
-                CaseHeader.subpage(draft.view().inCase(), draft.field().label()).withBanner(banner),
+                CaseHeader.subpage(draft.view().inCase(), draft.field().label()),
                 ChronologyPage.of(draft, page, edited, form.data(), form.errors())));
   }
 }

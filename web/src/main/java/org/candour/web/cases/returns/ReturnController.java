@@ -46,7 +46,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The page of an agency's return, which several users can save as a draft, and which can then be
@@ -99,10 +98,7 @@ public class ReturnController extends AbstractController {
   /** Shows the return, or with {@code nil} the confirmation of that nil return. */
   @GET
   @Path("{agency}")
-  public Response form(
-      @PathParam("agency") String agency,
-      @QueryParam("done") @Nullable String done,
-      @Context UriInfo uri) {
+  public Response form(@PathParam("agency") String agency, @Context UriInfo uri) {
     ReturnView view = open(agency);
     if (isAuditForm(view)) {
       return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
@@ -112,7 +108,7 @@ public class ReturnController extends AbstractController {
     if (nilReturn.isPresent() && view.sent().isEmpty()) {
       return FormFlow.of(form -> nilPage(view, nilReturn.get())).show();
     }
-    return FormFlow.of(form -> page(view, form, FlashMessage.textFor(done)))
+    return FormFlow.of(form -> page(view, form))
         .lastSaved(view.saved().stream().map(ReturnView.Saved::at).max(Comparator.naturalOrder()))
         .show();
   }
@@ -259,14 +255,14 @@ public class ReturnController extends AbstractController {
   }
 
   private FormFlow flow(ReturnForm form) {
-    return FormFlow.of(shown -> page(form.view(), shown, ""));
+    return FormFlow.of(shown -> page(form.view(), shown));
   }
 
-  private FormPage page(ReturnView view, FormView form, String banner) {
+  private FormPage page(ReturnView view, FormView form) {
     String title = view.isReturn() ? "Your return" : view.duty().taskName();
     return new FormPage(
         "returns/return.vm",
-        layout(view, title).withBanner(banner),
+        layout(view, title),
         ReturnPage.of(view, files(view), form.data(), form.errors(), now(), chronologyPage));
   }
 

@@ -17,10 +17,8 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormFlow;
-import org.jspecify.annotations.Nullable;
 
 /** The Returns tab of a case, for the users who read a review in full. */
 @Path("p/{partnership}/cases/{reference}/returns")
@@ -30,16 +28,12 @@ public class ReturnsController extends AbstractController {
   @Inject ReturnsTab tab;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     CaseReturns returns = tab.open(user(), reference);
     CaseView view = returns.view();
     return view.isLimited() || !view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()))
-        : FormFlow.of(
-                form ->
-                    tab.page(
-                        returns, Optional.empty(), Optional.empty(), 1, FlashMessage.textFor(done)))
-            .show();
+        : FormFlow.of(form -> tab.page(returns, Optional.empty(), Optional.empty(), 1)).show();
   }
 
   /** Opens one return. An agency that sees no other is sent to the page of its own. */
@@ -49,8 +43,7 @@ public class ReturnsController extends AbstractController {
       @PathParam("review") String review,
       @PathParam("step") String step,
       @PathParam("agency") String agency,
-      @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done) {
+      @QueryParam("page") @DefaultValue("1") int page) {
     CaseReturns returns = tab.open(user(), reference);
     CaseView view = returns.view();
     if (!view.toDeclare().isEmpty()) {
@@ -61,14 +54,7 @@ public class ReturnsController extends AbstractController {
       require(view.caller().agencies().contains(agency));
       return PageResponses.redirectTo(ReturnUrls.form(view, found));
     }
-    return FormFlow.of(
-            form ->
-                tab.page(
-                    returns,
-                    Optional.empty(),
-                    Optional.of(found),
-                    page,
-                    FlashMessage.textFor(done)))
+    return FormFlow.of(form -> tab.page(returns, Optional.empty(), Optional.of(found), page))
         .show();
   }
 }

@@ -43,8 +43,7 @@ public class ReturnsTab {
                         returns,
                         Optional.of(confirmation.apply(returns.view())),
                         Optional.empty(),
-                        1,
-                        ""))
+                        1))
             .show());
   }
 
@@ -56,14 +55,13 @@ public class ReturnsTab {
       CaseReturns returns,
       Optional<RequestConfirmation> confirmation,
       Optional<AgencyReturn> selected,
-      int page,
-      String banner) {
+      int page) {
     CaseView view = returns.view();
     TenantUser user = view.caller().user();
     boolean manages = view.caller().canManageCases();
     return new FormPage(
         "returns/returns.vm",
-        CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
+        CaseHeader.page(view.caller(), "Returns: " + view.reference()),
         new ReturnsPageBuilder(
                 view,
                 manages ? returnRequestService.respondents(user, view.reference()) : Map.of(),

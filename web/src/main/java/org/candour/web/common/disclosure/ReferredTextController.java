@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.DisclosureCommand;
@@ -25,7 +24,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The business unit's list of shared text that may identify a person. */
 @Path("p/{partnership}/text-to-check")
@@ -73,8 +71,8 @@ public class ReferredTextController extends AbstractController {
   }
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
-    return flow(caller(), FlashMessage.textFor(done)).show();
+  public Response list() {
+    return flow(caller()).show();
   }
 
   @POST
@@ -82,7 +80,7 @@ public class ReferredTextController extends AbstractController {
   public Response confirm(FormData data) {
     DisclosureCommand.ConfirmMatches command =
         new DisclosureCommand.ConfirmMatches(data.text("item"), data.text("reason"));
-    return flow(caller(), "")
+    return flow(caller())
         .submit(
             data,
             options -> referredTextService.confirm(user(), command, options),
@@ -90,8 +88,8 @@ public class ReferredTextController extends AbstractController {
             FlashMessage.RECORDED);
   }
 
-  private FormFlow flow(Caller caller, String banner) {
-    Page layout = Page.of(caller, MenuSection.WORK, TITLE).withBanner(banner);
+  private FormFlow flow(Caller caller) {
+    Page layout = Page.of(caller, MenuSection.WORK, TITLE);
     return FormFlow.of(form -> new FormPage("disclosure/list.vm", layout, listPage()));
   }
 

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +32,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Shows a standing duty, records that it was done, and withdraws such a record. */
 @Path("p/{partnership}/duties")
@@ -69,9 +67,9 @@ public class StandingDutyController extends AbstractController {
 
   @GET
   @Path("{duty}")
-  public Response form(@PathParam("duty") String duty, @QueryParam("done") @Nullable String done) {
+  public Response form(@PathParam("duty") String duty) {
     Caller caller = caller();
-    return completionFlow(caller, view(caller, duty), duty, FlashMessage.textFor(done)).show();
+    return completionFlow(caller, view(caller, duty), duty).show();
   }
 
   @POST
@@ -80,7 +78,7 @@ public class StandingDutyController extends AbstractController {
   public Response done(@PathParam("duty") String duty, FormData data) {
     Caller caller = caller();
     BodyView view = view(caller, duty);
-    return completionFlow(caller, view, duty, "")
+    return completionFlow(caller, view, duty)
         .submit(
             data,
             options -> dutyService.recordDone(user(), command(view, duty, data), options),
@@ -132,7 +130,7 @@ public class StandingDutyController extends AbstractController {
         .onlyIf(data -> !periods.isEmpty());
   }
 
-  static FormFlow completionFlow(Caller caller, BodyView view, String id, String banner) {
+  static FormFlow completionFlow(Caller caller, BodyView view, String id) {
     RecurringDuty duty = view.duty(id).orElseThrow(NotFoundException::new);
     List<ReportPeriod> periods = periods(view, id);
     Completion model =
@@ -155,11 +153,7 @@ public class StandingDutyController extends AbstractController {
                 .toList(),
             periods.stream().map(period -> new Option(period.id(), period.label())).toList());
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "meetings/bodies/done.vm",
-                    subpage(caller, duty.name()).withBanner(banner),
-                    model))
+            form -> new FormPage("meetings/bodies/done.vm", subpage(caller, duty.name()), model))
         .controls(periodControl(periods), NOTE)
         .acceptingPastEvent()
         .refusalAt("why", "why");

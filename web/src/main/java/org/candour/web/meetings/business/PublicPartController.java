@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -27,7 +26,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The page for a public meeting's stream, questions from the public and publication. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/public")
@@ -53,8 +51,8 @@ public class PublicPartController extends AbstractController {
   String meeting = "";
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return flow(open(), FlashMessage.textFor(done)).show();
+  public Response show() {
+    return flow(open()).show();
   }
 
   /** Handles each of the page's forms, according to the {@code do} field. */
@@ -62,9 +60,9 @@ public class PublicPartController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response record(FormData sent) {
     BusinessView view = open();
-    return flow(view, "")
+    return flow(view)
         .editing(PublicPartPage.stored(view, sent.text("do"), sent.text("place")))
-        .reloading(() -> flow(open(), ""))
+        .reloading(() -> flow(open()))
         .save(
             sent,
             (data, options) -> execute(data, options),
@@ -107,16 +105,16 @@ public class PublicPartController extends AbstractController {
     };
   }
 
-  private FormFlow flow(BusinessView view, String banner) {
-    return FormFlow.of(form -> page(view, banner))
+  private FormFlow flow(BusinessView view) {
+    return FormFlow.of(form -> page(view))
         .controls(LINK, ASKER, QUESTION, RECEIVED, CHECKER, REASON, LOOKED)
         .version(view.tag());
   }
 
-  private FormPage page(BusinessView view, String banner) {
+  private FormPage page(BusinessView view) {
     return new FormPage(
         "meetings/business/public.vm",
-        BusinessPages.layout(view, "Stream, public questions and publication").withBanner(banner),
+        BusinessPages.layout(view, "Stream, public questions and publication"),
         PublicPartPage.of(view, preview(), publications.ofMeeting(user(), body, meeting).view()));
   }
 

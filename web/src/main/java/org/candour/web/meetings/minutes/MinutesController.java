@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
@@ -30,7 +29,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Shows, edits, sends and confirms the minutes of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes")
@@ -49,18 +47,18 @@ public class MinutesController extends AbstractController {
   String meeting = "";
 
   @GET
-  public Response newest(@QueryParam("done") @Nullable String done) {
-    return flow(open(Optional.empty()), FlashMessage.textFor(done)).show();
+  public Response newest() {
+    return flow(open(Optional.empty())).show();
   }
 
   @GET
   @Path("versions/{version: [0-9]{1,6}}")
   public Response version(@PathParam("version") int version) {
-    return flow(open(Optional.of(version)), "").show();
+    return flow(open(Optional.of(version))).show();
   }
 
-  private static FormFlow flow(MinutesView view, String banner) {
-    Page layout = MinutesPage.layout(view, MinutesPaper.title(view)).withBanner(banner);
+  private static FormFlow flow(MinutesView view) {
+    Page layout = MinutesPage.layout(view, MinutesPaper.title(view));
     return FormFlow.of(form -> new FormPage("minutes/minutes.vm", layout, MinutesPage.of(view)))
         .controls(REASON);
   }
@@ -91,8 +89,8 @@ public class MinutesController extends AbstractController {
 
   private Response submit(FormData formData, MinutesCommand command, FlashMessage message) {
     MinutesView view = open(Optional.empty());
-    return flow(view, "")
-        .reloading(() -> flow(open(Optional.empty()), ""))
+    return flow(view)
+        .reloading(() -> flow(open(Optional.empty())))
         .submit(
             formData, options -> execute(formData, command), MinutesPage.address(view), message);
   }

@@ -30,7 +30,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Base controller that lists, creates and shows the packs of a meeting or a review. */
 @Controller
@@ -66,16 +65,13 @@ public abstract class AbstractPacksController extends AbstractController {
   @GET
   @Path("{number: [0-9]{1,6}}")
   @Heavy
-  public Response show(
-      @PathParam("number") int number,
-      @QueryParam("done") @Nullable String done,
-      @QueryParam("progress") boolean progress) {
+  public Response show(@PathParam("number") int number, @QueryParam("progress") boolean progress) {
     PackView view = packs.view(user(), target(), number).orElseThrow(NotFoundException::new);
     PackPageLayout layout = layout(view);
     return layout.declareFirst().isEmpty()
         ? PageResponses.show(
             "packs/pack.vm",
-            layout.page().withBanner(FlashMessage.textFor(done)),
+            layout.page(),
             PackPage.of(view, layout, progress, isUnsent(view, layout)))
         : PageResponses.redirectTo(
             DeclarationLinks.url(

@@ -43,7 +43,6 @@ import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.business.ItemPage;
 import org.candour.web.meetings.decision.DecisionForm;
 import org.candour.web.meetings.decision.DecisionPage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows a meeting's page and receives its one form. Whichever button is pressed, the attendance
@@ -85,8 +84,8 @@ public abstract class AbstractMeetingController extends AbstractController {
   /** Does what a button of the open item asks, once the attendance has been saved. */
   protected abstract Response record(MeetingScreen screen, FormData data);
 
-  protected Response showPage(@Nullable String done) {
-    return flow(load(), FlashMessage.textFor(done), "").show();
+  protected Response showPage() {
+    return flow(load(), "").show();
   }
 
   protected Response submitPage(FormData data) {
@@ -152,7 +151,7 @@ public abstract class AbstractMeetingController extends AbstractController {
 
   private Response stay(MeetingScreen screen, FormData data, FlashMessage message) {
     return hasInput(screen, data)
-        ? flow(screen, "", message.text()).show(data)
+        ? flow(screen, message.text()).show(data)
         : PageResponses.redirectTo(screen.url(), message);
   }
 
@@ -173,7 +172,7 @@ public abstract class AbstractMeetingController extends AbstractController {
 
   /** Starts the flow of a form on the page, which is loaded again if its command fails. */
   protected FormFlow flow(MeetingScreen screen) {
-    return flow(screen, "", "").reloading(() -> flow(load(), "", ""));
+    return flow(screen, "").reloading(() -> flow(load(), ""));
   }
 
   /** The same for a command whose every refusal concerns one control. */
@@ -185,8 +184,8 @@ public abstract class AbstractMeetingController extends AbstractController {
                 reasons.stream().map(reason -> FieldError.of(reason, control.name())).toList());
   }
 
-  private FormFlow flow(MeetingScreen screen, String banner, String notice) {
-    return FormFlow.of(form -> page(screen, form, banner, notice)).version(screen.view().tag());
+  private FormFlow flow(MeetingScreen screen, String notice) {
+    return FormFlow.of(form -> page(screen, form, notice)).version(screen.view().tag());
   }
 
   /** Returns the form for the open case's decision, if the user can open the case. */
@@ -202,7 +201,7 @@ public abstract class AbstractMeetingController extends AbstractController {
                     .flatMap(caseView -> DecisionForm.of(view, item, caseView, screen.now())));
   }
 
-  private FormPage page(MeetingScreen screen, FormView form, String banner, String notice) {
+  private FormPage page(MeetingScreen screen, FormView form, String notice) {
     MeetingView view = screen.view();
     Optional<DecisionPage> decision =
         screen
@@ -216,7 +215,7 @@ public abstract class AbstractMeetingController extends AbstractController {
     PackStatus pack = packs.status(user(), new PackTarget.OfMeeting(body, meeting));
     return new FormPage(
         "meetings/meeting.vm",
-        MeetingPage.layout(view.caller(), view).withBanner(banner),
+        MeetingPage.layout(view.caller(), view),
         new MeetingPageFactory(screen, pack, emailWarning(view))
             .page(form.data(), notice, decision, business));
   }

@@ -7,7 +7,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -27,7 +26,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.decision.DecisionForm;
-import org.jspecify.annotations.Nullable;
 
 /** A meeting's page with a case open: its decision, interests and guests. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/items/{item}")
@@ -44,8 +42,8 @@ public class DecisionController extends AbstractMeetingController {
   String item = "";
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return showPage(done);
+  public Response show() {
+    return showPage();
   }
 
   @POST

@@ -7,7 +7,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.BusinessCommand;
@@ -28,7 +27,6 @@ import org.candour.web.meetings.business.BusinessPages;
 import org.candour.web.meetings.business.ItemActionForm;
 import org.candour.web.meetings.business.ItemForm;
 import org.candour.web.meetings.business.MotionForm;
-import org.jspecify.annotations.Nullable;
 
 /** A meeting's page with an item of ordinary business open: its motion, actions and outcome. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}")
@@ -49,8 +47,8 @@ public class ItemController extends AbstractMeetingController {
   String id = "";
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return showPage(done);
+  public Response show() {
+    return showPage();
   }
 
   @POST

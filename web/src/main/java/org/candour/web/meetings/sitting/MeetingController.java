@@ -6,7 +6,6 @@ import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -30,7 +29,6 @@ import org.candour.web.meetings.MeetingDateWarnings;
 import org.candour.web.meetings.MeetingDetailsFields;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.RsvpPanel;
-import org.jspecify.annotations.Nullable;
 
 /** The page of a meeting, open at its next item, and the forms that change the meeting itself. */
 @Path("p/{partnership}/meetings/{body}/{meeting}")
@@ -39,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 public class MeetingController extends AbstractMeetingController {
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return showPage(done);
+  public Response show() {
+    return showPage();
   }
 
   /** Redirects a GET of a form's action URL to the meeting's page, which holds the forms. */

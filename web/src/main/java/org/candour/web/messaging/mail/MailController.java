@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.MailCommand;
@@ -24,7 +23,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.eclipse.microprofile.config.Config;
-import org.jspecify.annotations.Nullable;
 
 /** Manages the user's email preferences. For the business unit it also lists failed deliveries. */
 @Path("p/{partnership}/mail")
@@ -41,15 +39,15 @@ public class MailController extends AbstractController {
   @Inject EmailAvailability email;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return flow(caller(), FlashMessage.textFor(done)).show();
+  public Response show() {
+    return flow(caller()).show();
   }
 
   /** Saves the user's preference, or sends a failed email again. */
   @POST
   public Response send(FormData sent) {
     Caller caller = caller();
-    return flow(caller, "")
+    return flow(caller)
         .controls(DAILY)
         .save(
             sent,
@@ -75,14 +73,14 @@ public class MailController extends AbstractController {
     return email.isEnabled(caller) ? FlashMessage.SENT_AGAIN : FlashMessage.NOT_SENT_AGAIN;
   }
 
-  private FormFlow flow(Caller caller, String banner) {
+  private FormFlow flow(Caller caller) {
     MailView view = mailService.view(user()).orElseThrow(NotFoundException::new);
     String from =
         email.isEnabled(caller)
             ? config.getOptionalValue("candour.mail.from", String.class).orElse("")
             : "";
     MailPage page = MailPage.of(view, caller, from);
-    Page layout = Page.of(caller, MenuSection.WORK, "Emails").withBanner(banner);
+    Page layout = Page.of(caller, MenuSection.WORK, "Emails");
     return FormFlow.of(form -> new FormPage("mail/mail.vm", layout, page))
         .editing(FormData.empty().with(DAILY.name(), page.daily() ? "daily" : "each"));
   }

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.command.Outcome;
@@ -26,7 +25,6 @@ import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.people.InvitationLinkPage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the operator manage the partnerships of this installation. Responds with 404 to other users.
@@ -45,10 +43,10 @@ public class OperatorController extends AbstractController {
   @Inject PageClock clock;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
+  public Response list() {
     return PageResponses.show(
         "admin/partnerships.vm",
-        Page.plain(TITLE).withBanner(FlashMessage.textFor(done)),
+        Page.plain(TITLE),
         PartnershipsPage.of(adminService().all(), clock.instant()));
   }
 

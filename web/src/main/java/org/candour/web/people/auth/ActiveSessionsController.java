@@ -8,7 +8,6 @@ import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -32,14 +31,11 @@ public class ActiveSessionsController extends AbstractController {
   @Inject SessionService sessions;
 
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context HttpServletRequest request) {
+  public Response list(@Context HttpServletRequest request) {
     List<ActiveSession> all =
         SessionCookie.in(request).map(sessions::activeSessions).orElse(List.<ActiveSession>of());
     return PageResponses.show(
-        "auth/sessions.vm",
-        Page.plain("Where you are signed in").withBanner(FlashMessage.textFor(done)),
-        ActiveSessionsPage.of(all));
+        "auth/sessions.vm", Page.plain("Where you are signed in"), ActiveSessionsPage.of(all));
   }
 
   /**

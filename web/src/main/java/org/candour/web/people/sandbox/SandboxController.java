@@ -7,7 +7,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -29,7 +28,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.people.sandbox.note.SandboxBanner;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a partnership's sandbox. From the partnership it opens, enters or closes one; inside, it
@@ -49,7 +47,7 @@ public class SandboxController extends AbstractController {
   HttpServletRequest request;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     Optional<SandboxState> inside = currentSandbox();
     if (inside.isPresent()) {
       return PageResponses.show(
@@ -57,13 +55,11 @@ public class SandboxController extends AbstractController {
           Page.plain("Practice area"),
           SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
     }
-    return launchFlow(caller(), FlashMessage.textFor(done)).show();
+    return launchFlow(caller()).show();
   }
 
-  private FormFlow launchFlow(Caller caller, String banner) {
-    Page layout =
-        Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area")
-            .withBanner(banner);
+  private FormFlow launchFlow(Caller caller) {
+    Page layout = Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area");
     return FormFlow.of(form -> new FormPage("sandbox/outside.vm", layout, launchPage(caller)));
   }
 
@@ -104,7 +100,7 @@ public class SandboxController extends AbstractController {
           : PageResponses.redirectTo(url);
     }
     String draft = formData.text("draft");
-    return launchFlow(caller, "")
+    return launchFlow(caller)
         .submit(
             formData,
             options ->

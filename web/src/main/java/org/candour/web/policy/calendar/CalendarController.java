@@ -6,14 +6,11 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.jspecify.annotations.Nullable;
 
 /** Lists a partnership's non-working days. */
 @Path("p/{partnership}/calendar")
@@ -23,11 +20,11 @@ public class CalendarController extends AbstractController {
   @Inject ClosureService closureService;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
+  public Response list() {
     Caller caller = caller();
     return PageResponses.show(
         "calendar/calendar.vm",
-        CalendarUrls.page(caller, CalendarUrls.TITLE).withBanner(FlashMessage.textFor(done)),
+        CalendarUrls.page(caller, CalendarUrls.TITLE),
         CalendarPage.of(
             closureService.view(caller.user()).orElseThrow(NotFoundException::new), caller));
   }

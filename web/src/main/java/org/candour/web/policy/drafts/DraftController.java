@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
@@ -33,7 +32,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.DraftUndoHandler;
-import org.jspecify.annotations.Nullable;
 
 /** The draft's overview page: what has changed, what to do next, or how to start a draft. */
 @Path("p/{partnership}/policy/draft")
@@ -46,9 +44,8 @@ public class DraftController extends AbstractController {
   @Inject DraftUndoHandler undo;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done, @Context UriInfo here) {
-    return flow(caller(), FlashMessage.textFor(done), List.of())
-        .show(new FormData(here.getQueryParameters()));
+  public Response show(@Context UriInfo here) {
+    return flow(caller(), List.of()).show(new FormData(here.getQueryParameters()));
   }
 
   @POST
@@ -69,7 +66,7 @@ public class DraftController extends AbstractController {
           view -> PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED));
     }
     PolicyDraftCommand command = command(formData);
-    return flow(caller, "", List.of())
+    return flow(caller, List.of())
         .submit(
             formData,
             options -> execute(caller, command, options),
@@ -91,7 +88,7 @@ public class DraftController extends AbstractController {
 
   private Response respond(Caller caller, FormData data, DraftView draft) {
     if (!draft.conflicts().isEmpty()) {
-      return flow(caller, "", MergeConflictView.all(draft, updateTargetText(caller)))
+      return flow(caller, MergeConflictView.all(draft, updateTargetText(caller)))
           .conflict(data, List.of());
     }
     if (data.is("do", "throw-away")) {
@@ -168,15 +165,15 @@ public class DraftController extends AbstractController {
     return Optional.of(text).filter(digits -> digits.matches("[0-9]{1,6}")).map(Integer::valueOf);
   }
 
-  private FormFlow flow(Caller caller, String banner, List<MergeConflictView> conflicts) {
-    return FormFlow.of(form -> page(caller, banner, conflicts));
+  private FormFlow flow(Caller caller, List<MergeConflictView> conflicts) {
+    return FormFlow.of(form -> page(caller, conflicts));
   }
 
-  private FormPage page(Caller caller, String banner, List<MergeConflictView> conflicts) {
+  private FormPage page(Caller caller, List<MergeConflictView> conflicts) {
     require(draftService.canSeeDrafts(user()));
     return new FormPage(
         "policy/drafts/draft.vm",
-        PolicyUrls.page(caller, "Draft of your policy").withBanner(banner),
+        PolicyUrls.page(caller, "Draft of your policy"),
         DraftPage.of(
             caller,
             draftService.open(user()),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
-import org.jspecify.annotations.Nullable;
 
 /** Shows what a version awaiting approval changes, and records a second person's response. */
 @Path("p/{partnership}/policy/proposals/{version: \\d{1,6}}")
@@ -53,15 +51,15 @@ public class ProposalController extends AbstractController {
 
   @GET
   @RateLimited(RateLimit.POLICY)
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return flow(caller(), FlashMessage.textFor(done)).show();
+  public Response show() {
+    return flow(caller()).show();
   }
 
   @POST
   @RateLimited(RateLimit.POLICY)
   public Response answer(FormData data) {
     Caller caller = caller();
-    return flow(caller, "")
+    return flow(caller)
         .submit(
             data,
             options -> versionService.execute(user(), command(data), options),
@@ -78,17 +76,17 @@ public class ProposalController extends AbstractController {
         : new PolicyVersionCommand.ReturnVersion(version, checksum, REASON.find(data).orElse(""));
   }
 
-  private FormFlow flow(Caller caller, String banner) {
-    return FormFlow.of(form -> page(caller, banner)).controls(APPROVES, REASON);
+  private FormFlow flow(Caller caller) {
+    return FormFlow.of(form -> page(caller)).controls(APPROVES, REASON);
   }
 
-  private FormPage page(Caller caller, String banner) {
+  private FormPage page(Caller caller) {
     VersionView view = versionService.find(user(), version).orElseThrow(NotFoundException::new);
     require(view.proposed().isPresent());
     boolean noApprover = versionService.approvers(user(), view.writers()).isEmpty();
     return new FormPage(
         "policy/drafts/proposal.vm",
-        PolicyUrls.belowVersions(caller, "Version " + version).withBanner(banner),
+        PolicyUrls.belowVersions(caller, "Version " + version),
         ProposalPage.of(caller, view, noApprover, impact(view)));
   }
 

@@ -5,14 +5,11 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the drafts that were set aside, with their changes and whether they still seem needed. */
 @Path("p/{partnership}/policy/draft/aside")
@@ -22,14 +19,13 @@ public class SetAsideDraftsController extends AbstractController {
   @Inject DraftService draftService;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     Caller caller = caller();
     require(draftService.canSeeDrafts(user()));
     return PageResponses.show(
         200,
         "policy/drafts/aside.vm",
-        PolicyUrls.belowDraft(caller, SetAsideDraftsPage.TITLE)
-            .withBanner(FlashMessage.textFor(done)),
+        PolicyUrls.belowDraft(caller, SetAsideDraftsPage.TITLE),
         SetAsideDraftsPage.of(
             caller,
             draftService.aside(caller.user()),

@@ -33,7 +33,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.PolicyPage;
 import org.candour.web.policy.PolicyReader;
-import org.jspecify.annotations.Nullable;
 
 /** Lists and shows the versions of a policy, and withdraws one that has not yet taken effect. */
 @Path("p/{partnership}/policy/versions")
@@ -48,11 +47,11 @@ public class VersionsController extends AbstractController {
   @Inject PageClock clock;
 
   @GET
-  public Response all(@QueryParam("done") @Nullable String done) {
+  public Response all() {
     Caller caller = caller();
     return PageResponses.show(
         "policy/drafts/versions.vm",
-        PolicyUrls.page(caller, "Versions").withBanner(FlashMessage.textFor(done)),
+        PolicyUrls.page(caller, "Versions"),
         VersionsPage.of(
             caller,
             versionService.all(caller.user()),

@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
-import org.jspecify.annotations.Nullable;
 
 /** Shows the business unit the set-up task list, and what the policy leaves to the partnership. */
 @Path("p/{partnership}/policy/tasks")
@@ -42,20 +40,20 @@ public class SetupTasksController extends AbstractController {
   @Inject SetupProgressLoader setup;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
-    return flow(caller(), FlashMessage.textFor(done)).show();
+  public Response list() {
+    return flow(caller()).show();
   }
 
-  private FormFlow flow(Caller caller, String banner) {
-    return FormFlow.of(form -> page(caller, banner));
+  private FormFlow flow(Caller caller) {
+    return FormFlow.of(form -> page(caller));
   }
 
-  private FormPage page(Caller caller, String banner) {
+  private FormPage page(Caller caller) {
     String base = Urls.of("p", partnership);
     SetupProgress progress = setup.load(caller, state(caller));
     return new FormPage(
         "policy/tasks.vm",
-        Page.of(caller, MenuSection.POLICY, "Finish setting up your policy").withBanner(banner),
+        Page.of(caller, MenuSection.POLICY, "Finish setting up your policy"),
         new SetupTasksPage(
             base + "/policy/tasks",
             base + "/policy",
@@ -73,7 +71,7 @@ public class SetupTasksController extends AbstractController {
     Optional<Question> question =
         open(caller).all().filter(candidate -> formData.is("question", candidate.id())).findFirst();
     String rule = question.map(Question::rule).orElse("");
-    FormFlow flow = flow(caller, "");
+    FormFlow flow = flow(caller);
     if (!rule.isEmpty()) {
       return flow.submit(
           formData,

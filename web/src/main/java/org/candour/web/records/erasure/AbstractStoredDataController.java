@@ -21,9 +21,8 @@ public abstract class AbstractStoredDataController extends AbstractController {
   @Inject ErasureService erasureService;
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @QueryParam("entry") @Nullable String entry) {
-    return form().show(entry, done);
+  public Response show(@QueryParam("entry") @Nullable String entry) {
+    return form().show(entry);
   }
 
   @POST

@@ -66,7 +66,7 @@ public class ErasureController extends AbstractErasureController<CaseView> {
         .orElseGet(
             () ->
                 new StoredDataForm(erasureService, view.caller(), scope())
-                    .show(Long.toString(sequence), null));
+                    .show(Long.toString(sequence)));
   }
 
   /** Reloads the case, so that the form carries its current version. */

@@ -53,14 +53,14 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
         : Urls.of("p", partnership, "retention");
   }
 
-  Response show(@Nullable String entry, @Nullable String done) {
-    return show(load(), entry, done);
+  Response show(@Nullable String entry) {
+    return show(load(), entry);
   }
 
   /** Offers the items of one journal entry if its number is given, and otherwise all of them. */
-  Response show(StoredData stored, @Nullable String entry, @Nullable String done) {
+  Response show(StoredData stored, @Nullable String entry) {
     if (entry == null || !entry.matches("[0-9]{1,9}")) {
-      return choice(stored, FlashMessage.textFor(done)).show();
+      return choice(stored).show();
     }
     long sequence = Long.parseLong(entry);
     StoredData ofEntry = stored.filter(item -> item.sequence().equals(Optional.of(sequence)));
@@ -69,16 +69,16 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
     }
     List<String> only =
         ofEntry.items().size() == 1 ? List.of(ofEntry.items().get(0).id()) : List.of();
-    return choice(ofEntry, "").show(FormData.empty().with(ITEMS, only));
+    return choice(ofEntry).show(FormData.empty().with(ITEMS, only));
   }
 
   Response submit(FormData data) {
     StoredData stored = load();
-    return choice(stored, "").ifValid(data, () -> confirm(stored, data));
+    return choice(stored).ifValid(data, () -> confirm(stored, data));
   }
 
-  private FormFlow choice(StoredData stored, String banner) {
-    Page layout = layout("Erase stored data", stored).withBanner(banner);
+  private FormFlow choice(StoredData stored) {
+    Page layout = layout("Erase stored data", stored);
     return FormFlow.of(
             form -> new FormPage("erasure/stored.vm", layout, view(stored, ImpactSummary.NONE)))
         .controls(selection(stored), ErasureControls.REASON)
@@ -91,7 +91,7 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
             selection(stored).get(data), ErasureControls.REASON.get(data));
     return FormFlow.of(form -> checkPage(stored, data))
         .controls(ErasureControls.CONFIRMATION)
-        .reloading(() -> choice(load(), ""))
+        .reloading(() -> choice(load()))
         .submit(
             data,
             options -> erasure.erase(caller.user(), scope, command, options),

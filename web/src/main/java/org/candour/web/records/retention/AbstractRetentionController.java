@@ -4,7 +4,6 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.retention.RetainedRecordId;
@@ -14,7 +13,6 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Base controller for the retention page of a record that the URL path identifies. */
 @Controller
@@ -23,8 +21,8 @@ public abstract class AbstractRetentionController extends AbstractController {
   @Inject ErasureService erasureService;
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
-    return handler().show(done);
+  public Response show() {
+    return handler().show();
   }
 
   @POST

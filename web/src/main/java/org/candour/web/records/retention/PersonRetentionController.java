@@ -18,7 +18,6 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The retention page of a person's data. Responds with 404 to users outside the business unit. */
 @Path("p/{partnership}/people/retention")
@@ -29,10 +28,8 @@ public class PersonRetentionController extends AbstractController {
   @Inject ErasureService erasureService;
 
   @GET
-  public Response show(
-      @QueryParam("who") @DefaultValue("") String person,
-      @QueryParam("done") @Nullable String done) {
-    return handler(person).show(done);
+  public Response show(@QueryParam("who") @DefaultValue("") String person) {
+    return handler(person).show();
   }
 
   @POST

@@ -21,7 +21,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.records.erasure.ErasureControls;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the retention page of one record. A hold takes effect at once; an erasure needs
@@ -31,8 +30,8 @@ record RetentionPageHandler(
     RetentionService retention, ErasureService erasure, Caller caller, RetainedRecordId recordId) {
   private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
-  Response show(@Nullable String done) {
-    return holdFlow(FlashMessage.textFor(done)).show();
+  Response show() {
+    return holdFlow().show();
   }
 
   Response send(FormData data) {
@@ -40,7 +39,7 @@ record RetentionPageHandler(
   }
 
   private Response hold(FormData data) {
-    FormFlow flow = holdFlow("");
+    FormFlow flow = holdFlow();
     if (!data.is("stage", "send")) {
       return flow.ifValid(data, () -> flow.show(data));
     }
@@ -61,7 +60,7 @@ record RetentionPageHandler(
     FormFlow flow =
         FormFlow.of(form -> checkPage(load()))
             .controls(ErasureControls.CONFIRMATION)
-            .reloading(() -> holdFlow(""));
+            .reloading(() -> holdFlow());
     if (!data.is("stage", "send")) {
       return flow.show(data);
     }
@@ -73,25 +72,25 @@ record RetentionPageHandler(
         FlashMessage.RECORD_ERASED);
   }
 
-  private FormFlow holdFlow(String banner) {
-    return FormFlow.of(form -> recordPage(load(), banner)).controls(REASON);
+  private FormFlow holdFlow() {
+    return FormFlow.of(form -> recordPage(load())).controls(REASON);
   }
 
   private RetentionView load() {
     return retention.view(caller.user(), recordId).orElseThrow(NotFoundException::new);
   }
 
-  private FormPage recordPage(RetentionView view, String banner) {
+  private FormPage recordPage(RetentionView view) {
     return new FormPage(
         "retention/record.vm",
-        layout("Retention period").withBanner(banner),
+        layout("Retention period"),
         RetentionPage.of(view, caller, hiddenEntries()));
   }
 
   /** The confirmation is offered only if the record can be erased. */
   private FormPage checkPage(RetentionView view) {
     if (!view.against().isEmpty()) {
-      return recordPage(view, "");
+      return recordPage(view);
     }
     return new FormPage(
         "retention/check.vm",

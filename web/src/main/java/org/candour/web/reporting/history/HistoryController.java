@@ -36,7 +36,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Lists, shows and removes imported history. The scrutineer can only read it. */
 @Path("p/{partnership}/history")
@@ -55,8 +54,7 @@ public class HistoryController extends AbstractController {
       @QueryParam("disposal") @DefaultValue("") String disposal,
       @QueryParam("actions") @DefaultValue("") String actions,
       @QueryParam("selected") @DefaultValue("") String review,
-      @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done) {
+      @QueryParam("page") @DefaultValue("1") int page) {
     Caller caller = caller();
     if (actions.equals("open")) {
       require(caller.canReadHistory());
@@ -64,13 +62,12 @@ public class HistoryController extends AbstractController {
         return PageResponses.redirectTo(OpenActionsPage.trackedUrl(caller));
       }
       OpenActionsPage open = openActions(caller, review);
-      return trackingFlow(caller, open, done).show(open.initialValues());
+      return trackingFlow(caller, open).show(open.initialValues());
     }
     boolean onlyDue = disposal.equals("due");
     return PageResponses.show(
         "history/list.vm",
-        Page.of(caller, MenuSection.SETTINGS, HistoryListPage.TITLE)
-            .withBanner(FlashMessage.textFor(done)),
+        Page.of(caller, MenuSection.SETTINGS, HistoryListPage.TITLE),
         HistoryListPage.of(caller, reviews(caller, onlyDue, Math.max(1, page)), onlyDue));
   }
 
@@ -79,7 +76,7 @@ public class HistoryController extends AbstractController {
   @MaxBodySize(MAX_FORM_BYTES)
   public Response track(@QueryParam("selected") @DefaultValue("") String reviews, FormData data) {
     Caller caller = manager();
-    return trackingFlow(caller, openActions(caller, reviews), null)
+    return trackingFlow(caller, openActions(caller, reviews))
         .submit(
             data,
             options -> historyService.track(user(), OpenActionsPage.command(data), options),
@@ -98,25 +95,23 @@ public class HistoryController extends AbstractController {
         LondonTime.dayOf(now()));
   }
 
-  private static FormFlow trackingFlow(Caller caller, OpenActionsPage page, @Nullable String done) {
+  private static FormFlow trackingFlow(Caller caller, OpenActionsPage page) {
     return FormFlow.of(
             form ->
                 new FormPage(
                     "history/actions.vm",
-                    HistoryListPage.subpage(caller, "Give actions to their owners")
-                        .withBanner(FlashMessage.textFor(done)),
+                    HistoryListPage.subpage(caller, "Give actions to their owners"),
                     page))
         .controls(page.controls());
   }
 
   @GET
   @Path("{pastReview}")
-  public Response show(
-      @PathParam("pastReview") String id, @QueryParam("done") @Nullable String done) {
+  public Response show(@PathParam("pastReview") String id) {
     Caller caller = caller();
     return PageResponses.show(
         "history/review.vm",
-        HistoryListPage.subpage(caller, "Past review").withBanner(FlashMessage.textFor(done)),
+        HistoryListPage.subpage(caller, "Past review"),
         PastReviewPage.of(caller, view(caller, id)));
   }
 

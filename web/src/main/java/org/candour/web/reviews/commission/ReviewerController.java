@@ -28,7 +28,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The forms for appointing, paying and writing to a reviewer. They open from the Report tab or, for
@@ -59,15 +58,15 @@ public class ReviewerController extends AbstractController {
   public record InvitedPage(CaseHeader head, List<InvitationLinkPage> links) {}
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     CommissionView view = open();
     CaseView caseView = view.caseView();
     if (!caseView.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caseView.caller(), caseView, null);
+      return CaseHeader.redirectToDeclarations(caseView.caller(), caseView);
     }
     return selection(view)
         .map(selection -> flow(selection, FormData.empty()).show())
-        .orElseGet(() -> PageResponses.movedTo(ReviewerPanel.url(view), "#reviewer", done));
+        .orElseGet(() -> PageResponses.redirectTo(ReviewerPanel.url(view) + "#reviewer"));
   }
 
   @POST

@@ -33,7 +33,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Shows and records contact with the family and practitioners. It is not found for other users. */
 @Path("p/{partnership}/cases/{reference}/contacts")
@@ -45,12 +44,11 @@ public class ContactsController extends AbstractController {
   @Inject CaseService caseService;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
+  public Response list() {
     ContactsView view = open();
     return PageResponses.show(
         "contacts/contacts.vm",
-        CaseHeader.subpage(view.caseView(), "Family contact")
-            .withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view.caseView(), "Family contact"),
         ContactsPage.of(view, otherCases(view.caseView())));
   }
 
@@ -71,13 +69,11 @@ public class ContactsController extends AbstractController {
 
   @GET
   @Path("people/{member}")
-  public Response person(
-      @PathParam("member") String member, @QueryParam("done") @Nullable String done) {
+  public Response person(@PathParam("member") String member) {
     ContactsView view = open();
     return PageResponses.show(
         "contacts/contact.vm",
-        CaseHeader.subpage(view.caseView(), "Contact with one person")
-            .withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view.caseView(), "Contact with one person"),
         ContactPage.of(view, listedPerson(view, member)));
   }
 

@@ -10,7 +10,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
@@ -37,7 +36,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The page of one document, on which a draft is circulated, commented on and answered. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/documents/{document}")
@@ -64,15 +62,15 @@ public class DocumentController extends AbstractController {
   String document = "";
 
   @GET
-  public Response page(@QueryParam("done") @Nullable String done) {
-    return flow(open(), done).show();
+  public Response page() {
+    return flow(open()).show();
   }
 
   /** Circulates, answers or comments, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    FormFlow flow = flow(open(), null).reloading(() -> flow(open(), null));
+    FormFlow flow = flow(open()).reloading(() -> flow(open()));
     return switch (data.text("do")) {
       case "circulate" -> circulate(flow, data);
       case "answer" -> answer(flow, data);
@@ -143,11 +141,11 @@ public class DocumentController extends AbstractController {
     return PageResponses.redirectTo(url(documents.caseView().caller()), message);
   }
 
-  private FormFlow flow(DocumentsView documents, @Nullable String done) {
-    return FormFlow.of(form -> documentPage(documents, form, done));
+  private FormFlow flow(DocumentsView documents) {
+    return FormFlow.of(form -> documentPage(documents, form));
   }
 
-  private FormPage documentPage(DocumentsView documents, FormView form, @Nullable String done) {
+  private FormPage documentPage(DocumentsView documents, FormView form) {
     CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
       throw new RedirectionException(
@@ -157,10 +155,7 @@ public class DocumentController extends AbstractController {
     DocumentView shown = documents.find(review, document).orElseThrow(NotFoundException::new);
     List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());
     DocumentPage page = DocumentPage.of(documents, shown, missing, form.value("version"));
-    return new FormPage(
-        "documents/document.vm",
-        CaseHeader.subpage(view, page.name()).withBanner(FlashMessage.textFor(done)),
-        page);
+    return new FormPage("documents/document.vm", CaseHeader.subpage(view, page.name()), page);
   }
 
   private String url(Caller caller) {

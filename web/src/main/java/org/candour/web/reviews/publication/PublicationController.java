@@ -18,12 +18,10 @@ import org.candour.http.Heavy;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
-import org.jspecify.annotations.Nullable;
 
 /** Shows a case's publication page, which opens from its Report tab. */
 @Path("p/{partnership}/cases/{reference}/publication")
@@ -35,9 +33,7 @@ public class PublicationController extends AbstractController {
   /** Shows the page. {@code open} selects the release whose form is shown, as review/step. */
   @GET
   @Heavy
-  public Response show(
-      @QueryParam("open") @DefaultValue("") String open,
-      @QueryParam("done") @Nullable String done) {
+  public Response show(@QueryParam("open") @DefaultValue("") String open) {
     Optional<PublicationView> found = publications.view(user(), reference);
     if (found.isEmpty()) {
       CaseView view = openCase();
@@ -50,22 +46,17 @@ public class PublicationController extends AbstractController {
     String[] key = open.split("/", 2);
     Optional<ReviewStepKey> selected =
         key.length == 2 ? Optional.of(new ReviewStepKey(key[0], key[1])) : Optional.empty();
-    return flow(found.get(), selected, done).show();
+    return flow(found.get(), selected).show();
   }
 
-  static FormFlow flow(
-      PublicationView view, Optional<ReviewStepKey> selected, @Nullable String done) {
-    return FormFlow.of(form -> page(view, selected, form, done)).version(view.caseView().tag());
+  static FormFlow flow(PublicationView view, Optional<ReviewStepKey> selected) {
+    return FormFlow.of(form -> page(view, selected, form)).version(view.caseView().tag());
   }
 
-  static FormPage page(
-      PublicationView view,
-      Optional<ReviewStepKey> selected,
-      FormView form,
-      @Nullable String done) {
+  static FormPage page(PublicationView view, Optional<ReviewStepKey> selected, FormView form) {
     return new FormPage(
         "publication/publication.vm",
-        CaseHeader.subpage(view.caseView(), "Publication").withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view.caseView(), "Publication"),
         PublicationPage.of(view, selected, form));
   }
 }

@@ -8,7 +8,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Set;
 import org.candour.application.records.privacy.PrivacyNoticeService;
@@ -21,7 +20,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Lets the business unit see what is published, and turn the public page on or off. */
 @Path("p/{partnership}/publications")
@@ -32,8 +30,8 @@ public class PublicationsController extends AbstractController {
   @Inject PrivacyNoticeService privacyNotices;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
-    return FormFlow.of(form -> page(done)).show();
+  public Response list() {
+    return FormFlow.of(form -> page()).show();
   }
 
   @POST
@@ -43,7 +41,7 @@ public class PublicationsController extends AbstractController {
       throw new BadRequestException();
     }
     boolean on = state.equals("on");
-    return FormFlow.of(form -> page(null))
+    return FormFlow.of(form -> page())
         .submit(
             data,
             options -> publicPage.turn(user(), on),
@@ -53,13 +51,12 @@ public class PublicationsController extends AbstractController {
                     on ? FlashMessage.PUBLIC_PAGE_ON : FlashMessage.PUBLIC_PAGE_OFF));
   }
 
-  private FormPage page(@Nullable String done) {
+  private FormPage page() {
     PublicPageService.Settings settings =
         publicPage.settings(user()).orElseThrow(NotFoundException::new);
     return new FormPage(
         "publication/publications.vm",
-        Page.of(settings.caller(), MenuSection.BUSINESS, "Publications")
-            .withBanner(FlashMessage.textFor(done)),
+        Page.of(settings.caller(), MenuSection.BUSINESS, "Publications"),
         PublicationsPage.of(
             settings, privacyNotices.find(user()).orElseThrow(NotFoundException::new)));
   }

@@ -206,8 +206,8 @@ public class ReleaseController extends AbstractController {
   /** Showing the page searches every file, so it is loaded only if the form fails. */
   private FormFlow pageFlow() {
     Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review, step));
-    return FormFlow.of(form -> PublicationController.page(searchedView(), key, form, null))
-        .reloading(() -> PublicationController.flow(searchedView(), key, null))
+    return FormFlow.of(form -> PublicationController.page(searchedView(), key, form))
+        .reloading(() -> PublicationController.flow(searchedView(), key))
         .controls(CHECKER, REASON, LOOKED, HOSTED)
         .refusalAt(PublicationEvent.MATCH_REASON, REASON.name())
         .refusalAt(PublicationEvent.ADDRESS, ADDRESS.name());

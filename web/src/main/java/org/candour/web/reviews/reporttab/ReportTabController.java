@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.audit.AuditView;
@@ -18,9 +17,7 @@ import org.candour.application.reviews.publication.PublicationService;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.jspecify.annotations.Nullable;
 
 /** Shows a case's Report tab. */
 @Path("p/{partnership}/cases/{reference}/report")
@@ -33,7 +30,7 @@ public class ReportTabController extends AbstractController {
   @Inject PublicationService publicationService;
 
   @GET
-  public Response tab(@QueryParam("done") @Nullable String done) {
+  public Response tab() {
     DocumentsView documents =
         documentService.view(user(), reference).orElseThrow(NotFoundException::new);
     CaseView view = documents.caseView();
@@ -43,7 +40,7 @@ public class ReportTabController extends AbstractController {
     }
     return PageResponses.show(
         "reporttab/report.vm",
-        CaseHeader.subpage(view, "Report").withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view, "Report"),
         ReportTabPage.of(
             documents,
             commissionService.view(user(), reference).orElseThrow(NotFoundException::new),

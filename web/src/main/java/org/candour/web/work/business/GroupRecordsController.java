@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.DutyService;
@@ -16,10 +15,8 @@ import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.work.business.GroupRecords;
 import org.candour.application.work.business.OpenBusinessService;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.meetings.bodies.BodyPage;
-import org.jspecify.annotations.Nullable;
 
 /** Shows the work, meetings and records of a body or role. */
 @Path("p/{partnership}/groups/{body}")
@@ -32,13 +29,12 @@ public class GroupRecordsController extends AbstractController {
   @Inject BusinessService agendaService;
 
   @GET
-  public Response show(@PathParam("body") String group, @QueryParam("done") @Nullable String done) {
+  public Response show(@PathParam("body") String group) {
     GroupRecords records =
         businessService.records(user(), group).orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "business/records.vm",
-        OpenBusinessPage.subpage(records.caller(), records.work().group().name())
-            .withBanner(FlashMessage.textFor(done)),
+        OpenBusinessPage.subpage(records.caller(), records.work().group().name()),
         GroupRecordsPage.of(
             records, dutyService.of(user(), group).map(view -> meetings(view, records))));
   }

@@ -20,7 +20,6 @@ import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.worklist.ListService;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -42,10 +41,9 @@ public class WorkController extends AbstractController {
   public Response show(
       @QueryParam("whose") @DefaultValue("") String whose,
       @QueryParam("due") @DefaultValue("") String due,
-      @QueryParam("page") @DefaultValue("0") int page,
-      @QueryParam("done") @DefaultValue("") String done) {
+      @QueryParam("page") @DefaultValue("0") int page) {
     if (whose.isEmpty() && due.isEmpty() && page == 0) {
-      return home(user(), done);
+      return home(user());
     }
     return tasks(
         caller(),
@@ -53,12 +51,10 @@ public class WorkController extends AbstractController {
         Math.max(1, page));
   }
 
-  private Response home(TenantUser user, String done) {
+  private Response home(TenantUser user) {
     HomeToday view = homeService.today(user, email.hasServer()).orElseThrow(NotFoundException::new);
     HomePage page = HomePage.of(view, homeService.elsewhere(user, email.hasServer()));
-    Page frame =
-        Page.of(view.caller(), MenuSection.WORK, page.title())
-            .withBanner(FlashMessage.textFor(done));
+    Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
     return view.caller().role() == PrimaryRole.REVIEWER
         ? PageResponses.show(
             page.template(),

@@ -11,6 +11,6 @@ public final class HistoryPageFixture {
 
   public static String html(CaseView view) {
     NotesPanel notes = NotesPanel.of(view, List.of(), false, LocalDate.of(2026, 3, 16));
-    return TestPageRenderer.html(HistoryTab.flow(view, notes, "").show());
+    return TestPageRenderer.html(HistoryTab.flow(view, notes).show());
   }
 }

@@ -29,7 +29,7 @@ class NotesPanelTest {
 
   private static FormFlow flow(boolean editing) {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
-    return HistoryTab.flow(view, NotesPanel.of(view, List.of(TASK, NOTE), editing, TODAY), "")
+    return HistoryTab.flow(view, NotesPanel.of(view, List.of(TASK, NOTE), editing, TODAY))
         .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
   }
 

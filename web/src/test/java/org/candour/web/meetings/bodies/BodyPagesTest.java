@@ -191,7 +191,7 @@ class BodyPagesTest {
 
   private String dutyPage(PersonId by) {
     return TestPageRenderer.html(
-        StandingDutyController.completionFlow(caller(by), view(by), "audit", "").show());
+        StandingDutyController.completionFlow(caller(by), view(by), "audit").show());
   }
 
   @Test
@@ -229,7 +229,7 @@ class BodyPagesTest {
     assertFalse(dutyPage(MANAGER).contains("/duties/audit\""));
     assertThat(
             TestPageRenderer.refused(
-                StandingDutyController.completionFlow(caller(MANAGER), view(MANAGER), "audit", ""),
+                StandingDutyController.completionFlow(caller(MANAGER), view(MANAGER), "audit"),
                 TestPageRenderer.formData("note", "See the minutes.")))
         .contains("You cannot record this task. Ask the Examiner.")
         .doesNotContain("<textarea");
@@ -252,7 +252,7 @@ class BodyPagesTest {
     submit(SCRUTINEER, done());
     FormData typed = TestPageRenderer.formData("note", "Twelve & more.");
     FormFlow flow =
-        StandingDutyController.completionFlow(caller(SCRUTINEER), view(SCRUTINEER), "audit", "");
+        StandingDutyController.completionFlow(caller(SCRUTINEER), view(SCRUTINEER), "audit");
     List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, done())).reasons();
     String html = TestPageRenderer.refused(flow, typed, reasons.toArray(Reason[]::new));
 
@@ -285,7 +285,7 @@ class BodyPagesTest {
     DutyWork open = new DutyWork(Optional.of("AUDIT-1"), Optional.empty(), List.of(), true);
     FormFlow flow =
         StandingDutyController.completionFlow(
-            caller(SCRUTINEER), view(SCRUTINEER, Map.of("audit", List.of(open))), "audit", "");
+            caller(SCRUTINEER), view(SCRUTINEER, Map.of("audit", List.of(open))), "audit");
     JournalEvent token =
         new DutyEvent.DutyDone("audit", Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("x x x")));
     List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, token)).reasons();
@@ -333,7 +333,7 @@ class BodyPagesTest {
             "tag");
     assertThat(
             TestPageRenderer.html(
-                StandingDutyController.completionFlow(caller(MANAGER), view, duty.id(), "").show()))
+                StandingDutyController.completionFlow(caller(MANAGER), view, duty.id()).show()))
         .containsSubsequence(
             "Begin or continue", "Record work done outside Candour", "<textarea", "</details>");
     return DutyPanel.of(duty, view, caller(MANAGER)).register();
