@@ -217,6 +217,8 @@ components:
     CaseTasks:
       x-record: org.candour.api.work.worklist.CaseTasksResponse
       properties:
+        listed: { description: "The rows of the caller's task list that belong to this case, including actions and private tasks." }
+        yours: { description: "The caller's tasks in the procedure." }
         queued: { description: "The caller's tasks that follow another of theirs because they have no due date or, from version 2026-12-31, are notices of the same decision. They can be done now." }
         waitingForOthers: { description: Only from the reviews that the caller reads in full. }
     Home:

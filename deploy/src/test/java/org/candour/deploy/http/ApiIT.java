@@ -452,7 +452,7 @@ class ApiIT {
             .header(header));
     assertEquals(
         "Candour-Description: “Candour-Description” must be the date of an API version:"
-            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26, 2026-12-30, 2026-12-31.\n",
+            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26, 2026-12-30, 2026-12-31, 2027-01-02.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
             .expectStatus(400)
             .reasons());

@@ -42,6 +42,7 @@ import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.contacts.ContactLetter;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -121,7 +122,7 @@ final class Observations {
   private static void addViews(CaseView view, Map<String, Object> seen) {
     seen.put("title", view.title());
     seen.put("case", CaseResponse.of(view));
-    seen.put("tasks", CaseTasksResponse.of(view));
+    seen.put("tasks", CaseTasksResponse.of(CaseTaskList.of(view)));
     seen.put("family", view.family());
     seen.put("actions", view.assessment().plan());
     seen.put("history", view.history().stream().map(view.formatter()::of).toList());

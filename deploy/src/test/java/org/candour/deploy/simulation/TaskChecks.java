@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.api.work.worklist.CaseTasksResponse;
 import org.candour.application.cases.CaseView;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -103,7 +104,7 @@ record TaskChecks(World world) implements Observer {
     assertThat(list.tasks())
         .as("the task list, against the case")
         .containsExactlyInAnyOrderElementsOf(own);
-    assertThat(CaseTasksResponse.of(view).yours())
+    assertThat(CaseTasksResponse.of(CaseTaskList.of(view)).yours())
         .as("the API, against the case")
         .map(
             task ->

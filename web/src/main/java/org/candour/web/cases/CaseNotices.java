@@ -82,7 +82,8 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               GapLinks.url(view, base, gap)));
     }
     int requests = view.accessManagement().waiting();
-    if (requests > 0) {
+    // The business unit has a task for each request.
+    if (requests > 0 && !view.caller().inBusinessUnit()) {
       notices.add(
           Link.to(
               Plural.count(requests, "person has", "people have") + " requested access",

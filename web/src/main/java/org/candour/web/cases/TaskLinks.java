@@ -1,8 +1,11 @@
 package org.candour.web.cases;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.work.home.CaseTaskList;
+import org.candour.application.work.home.ListedTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -11,12 +14,42 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.Urls;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.MeetingTaskLinks;
 
 /** Finds the page where a task is done. */
 public record TaskLinks(CaseView view) {
+
+  /** Returns the page for a row of the reader's task list. */
+  public String url(CaseTaskList.Row row) {
+    String listed = Urls.of("p", view.caller().user().partnership().value()) + row.listed().path();
+    if (row.listed().kind() == ListedTask.Kind.CHASE) {
+      return listed + "#waiting";
+    }
+    return row.task()
+        .filter(task -> row.listed().kind() == ListedTask.Kind.WORK)
+        .map(this::url)
+        .orElse(listed);
+  }
+
+  /** Returns the page for the reader's task at a step, or the step's status if they have none. */
+  public String url(String review, String step) {
+    boolean ofCase = review.equals("case");
+    String id = ofCase ? ReviewType.OF_CASE : review;
+    Instant now = view.assessment().about();
+    return view.tasks().stream()
+        .filter(VisibleTask::own)
+        .map(VisibleTask::task)
+        .filter(task -> task.review().equals(id) && task.step().equals(step) && !task.isAhead(now))
+        .min(Task.mostUrgent(now))
+        .map(this::url)
+        .orElse(
+            CaseHeader.url(view.caller(), view.reference())
+                + "/steps"
+                + (ofCase ? "#the-case" : "#review-" + Urls.encode(review)));
+  }
 
   public String url(Task task) {
     String base = CaseHeader.url(view.caller(), view.reference());

@@ -1,9 +1,13 @@
 package org.candour.web.common;
 
+import java.net.URI;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -78,6 +82,8 @@ public enum FlashMessage {
   RESCHEDULED("The meeting has been rescheduled."),
   CANCELLED("The meeting has been cancelled."),
   BOOKED("The meeting has been booked. The case is on the agenda."),
+  BOOKED_NOT_EMAILED(
+      "The meeting has been booked. The case is on the agenda. Not every member will be emailed, and the meeting’s page says whom to tell."),
   LISTED("The case is on the agenda."),
   FACTS("The case details have been saved."),
   AGENCIES("The agencies have been added to the case. They were not emailed."),
@@ -207,11 +213,15 @@ public enum FlashMessage {
       "No reminders were sent because email is not set up. Contact the action owners yourself."),
   NOT_SENT_AGAIN("The email is queued, but cannot be sent because email is not set up."),
   NOTHING_TO_CHASE("That return is no longer outstanding, so no reminder was sent."),
+  RETURNS_REQUESTED("Returns have been requested. Each agency’s contact will be emailed."),
   REQUEST_REPEATED("You had already sent this form. Nothing was sent twice."),
   SENT_AGAIN("The email will be sent again."),
   TOLD_AGAIN("The update will be sent to the integration again shortly."),
   LEFT_AS_IS("No change was made. It has been removed from your tasks."),
   READING_CONFIRMED("The interpretation has been confirmed.");
+
+  /** Ends the code of a message that is shown above the next task. */
+  static final String BEFORE_TASK = ".next";
 
   private static final Pattern WITH_DEADLINES =
       Pattern.compile("(referred|opened|sent_before)\\.([\\d-]{10})\\.([\\d-]{10})");
@@ -237,6 +247,18 @@ public enum FlashMessage {
         .anyMatch(message -> text.startsWith(message.text));
   }
 
+  public boolean isWarning() {
+    return isWarning(text);
+  }
+
+  /** Returns the message that a redirect to this URL shows. */
+  public static Optional<FlashMessage> in(URI url) {
+    List<String> query = List.of(Objects.toString(url.getRawQuery(), "").split("&", -1));
+    return Arrays.stream(values())
+        .filter(message -> query.contains("done=" + message.code()))
+        .findFirst();
+  }
+
   public String text() {
     return text;
   }
@@ -247,6 +269,10 @@ public enum FlashMessage {
 
   /** Returns the message for a code from a URL, or empty for an unknown code. */
   public static String textFor(@Nullable String code) {
+    if (code != null && code.endsWith(BEFORE_TASK)) {
+      String text = plainTextFor(code.substring(0, code.length() - BEFORE_TASK.length()));
+      return text.isEmpty() ? "" : text + " Your next task in this case is below.";
+    }
     Matcher dated = WITH_DEADLINES.matcher(code == null ? "" : code);
     return dated.matches() ? withDeadlines(dated) : plainTextFor(code);
   }

@@ -34,6 +34,17 @@ public final class PageResponses {
 
   /** Redirects to a page that shows the given flash message. */
   public static Response redirectTo(String address, FlashMessage message) {
-    return redirectTo(address + (address.indexOf('?') < 0 ? "?" : "&") + "done=" + message.code());
+    return redirectWithCode(address, message.code());
+  }
+
+  /** Redirects to the page of the next task, with a message that also says what that page is. */
+  public static Response redirectToTask(String address, FlashMessage message) {
+    return redirectWithCode(address, message.code() + FlashMessage.BEFORE_TASK);
+  }
+
+  /** Drops any fragment, which would scroll past the message. */
+  private static Response redirectWithCode(String address, String code) {
+    String page = address.replaceFirst("#.*", "");
+    return redirectTo(page + (page.indexOf('?') < 0 ? "?" : "&") + "done=" + code);
   }
 }

@@ -9,12 +9,17 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.candour.application.meetings.MeetingService;
+import org.candour.application.meetings.MeetingView;
 import org.candour.application.work.worklist.ListService;
+import org.candour.engine.meetings.MeetingStatus;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -24,8 +29,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class AgendaController extends AbstractController {
+  @Inject NextTask nextTask;
   @Inject MeetingService meetingService;
   @Inject ListService listService;
+  @Inject MeetingEmailWarning emailWarning;
 
   @PathParam("review")
   String review = "";
@@ -48,14 +55,18 @@ public class AgendaController extends AbstractController {
       return flow.ifValid(data, () -> flow.show(data));
     }
     if (form.isNewMeeting(data)) {
-      return bookMeeting(form, flow, data);
+      return nextTask.after(user(), reference, () -> bookMeeting(form, flow, data));
     }
-    return flow.submit(
-        data,
-        options ->
-            meetingService.execute(
-                user(), form.body(), form.meeting().get(data), form.item(), options),
-        meeting -> PageResponses.redirectTo(MeetingPage.address(meeting), FlashMessage.LISTED));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.submit(
+                data,
+                options ->
+                    meetingService.execute(
+                        user(), form.body(), form.meeting().get(data), form.item(), options),
+                meeting -> PageResponses.redirectTo(itemUrl(meeting), FlashMessage.LISTED)));
   }
 
   /**
@@ -67,8 +78,18 @@ public class AgendaController extends AbstractController {
         options -> meetingService.call(user(), form.booking(data), form.item(), options),
         meeting -> {
           MeetingDetailsFields.saveForNewMeeting(meetingService, meeting, data);
-          return PageResponses.redirectTo(MeetingPage.address(meeting), FlashMessage.BOOKED);
+          return PageResponses.redirectTo(
+              itemUrl(meeting),
+              emailWarning.of(meeting).isEmpty()
+                  ? FlashMessage.BOOKED
+                  : FlashMessage.BOOKED_NOT_EMAILED);
         });
+  }
+
+  /** The item that has just been listed is the last on the agenda. */
+  private static String itemUrl(MeetingView meeting) {
+    List<MeetingStatus.ItemStanding> items = meeting.status().items();
+    return MeetingPage.address(meeting) + Urls.of("items", items.get(items.size() - 1).item());
   }
 
   private AgendaForm open(FormData data) {

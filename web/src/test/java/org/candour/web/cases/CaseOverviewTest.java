@@ -14,6 +14,8 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.application.work.home.CaseTaskList;
+import org.candour.application.work.home.ListedTask;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DelayEvent;
@@ -128,7 +130,7 @@ class CaseOverviewTest {
     LinkedCase linked = new LinkedCase("T-2", "Ida <b>", CaseLinkEvent.Relation.SAME_FAMILY, false);
     CasePage page =
         new CaseOverviewBuilder(
-                view,
+                CaseTaskList.of(view),
                 CaseHeader.of(view, ""),
                 new CaseOverviewService.Background(List.of(linked), List.of(), Map.of()))
             .page(true, null, returns(view), Optional.empty());
@@ -287,5 +289,26 @@ class CaseOverviewTest {
             "1 June 2026",
             "Change or end the delay")
         .doesNotContain("cd-timetable");
+  }
+
+  @Test
+  void an_overdue_action_is_the_next_task() {
+    CaseView view = CasePageFixture.rapidReview().view();
+    ListedTask action =
+        new ListedTask(
+            ListedTask.Kind.WORK,
+            "Train the staff",
+            "",
+            "/cases/T-1/actions/1",
+            ListedTask.Timing.due(LocalDate.of(2026, 3, 9), LocalDate.of(2026, 3, 16)));
+    CaseTaskList tasks =
+        new CaseTaskList(view, List.of(new CaseTaskList.Row(action, Optional.empty())));
+    CasePage page =
+        new CaseOverviewBuilder(tasks, CaseHeader.of(view, ""), CaseOverviewService.Background.NONE)
+            .page(true, null, returns(view), Optional.empty());
+
+    assertThat(html(view, page))
+        .containsSubsequence("Your next task", "Train the staff", "Overdue", "/cases/T-1/actions/1")
+        .doesNotContain("You have no tasks");
   }
 }

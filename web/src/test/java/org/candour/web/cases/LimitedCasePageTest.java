@@ -13,6 +13,7 @@ import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnViewFixture;
 import org.candour.application.work.home.BusinessUnitContact;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -68,7 +69,7 @@ class LimitedCasePageTest {
     return TestPageRenderer.page(
         "cases/limited.vm",
         Page.of(view.caller(), MenuSection.CASES, "Information request").withoutNavigation(),
-        LimitedCasePage.of(view, requests, Optional.of(MANAGER)));
+        LimitedCasePage.of(CaseTaskList.of(view), requests, Optional.of(MANAGER)));
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.WordForm;
 import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -132,7 +133,7 @@ class SiblingPagesTest {
                 Page.of(view.caller(), MenuSection.CASES, "Information request")
                     .withoutNavigation(),
                 LimitedCasePage.of(
-                    view,
+                    CaseTaskList.of(view),
                     LimitedCasePageTest.request(view, "education").stream().toList(),
                     Optional.empty())))
         .containsSubsequence(

@@ -76,8 +76,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** The API version of release 1.1.0. */
   public static final LocalDate DECEMBER_31 = LocalDate.of(2026, 12, 31);
 
+  /** The API version that follows release 1.1.0. */
+  public static final LocalDate JANUARY_2 = LocalDate.of(2027, 1, 2);
+
   /** The version at the top of the specification. A fallback names its own date, never this. */
-  public static final LocalDate NEWEST = DECEMBER_31;
+  public static final LocalDate NEWEST = JANUARY_2;
 
   /** The first API version with partial dates (a year, or a month and year). */
   public static final LocalDate PARTLY_KNOWN = DECEMBER;

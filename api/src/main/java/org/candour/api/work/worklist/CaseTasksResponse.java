@@ -5,23 +5,29 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
-/** The tasks of a case, as its overview shows them. Each list has the most urgent first. */
+/**
+ * The tasks of a case, as its overview shows them. Each list has the most urgent first.
+ *
+ * @param listed the rows of the caller's task list; the other lists have only the procedure's tasks
+ */
 public record CaseTasksResponse(
+    List<OwnTasksResponse.Row> listed,
     List<OpenTaskResponse> yours,
     List<OpenTaskResponse> queued,
     List<OpenTaskResponse> waitingForOthers)
     implements JsonResponse {
 
-  public static CaseTasksResponse of(CaseView view) {
-    return of(view, view.tasks());
+  public static CaseTasksResponse of(CaseTaskList own) {
+    return of(own, own.view().tasks());
   }
 
   /** Before version 2026-12-31, only a task without a due date can be queued. */
-  static CaseTasksResponse beforeDecember31(CaseView view) {
-    return of(view, view.tasks().stream().map(CaseTasksResponse::unqueuedIfDue).toList());
+  static CaseTasksResponse beforeDecember31(CaseTaskList own) {
+    return of(own, own.view().tasks().stream().map(CaseTasksResponse::unqueuedIfDue).toList());
   }
 
   private static VisibleTask unqueuedIfDue(VisibleTask shown) {
@@ -29,9 +35,11 @@ public record CaseTasksResponse(
     return task.dueBefore().isEmpty() ? shown : new VisibleTask(task.unqueued(), shown.own());
   }
 
-  private static CaseTasksResponse of(CaseView view, List<VisibleTask> tasks) {
+  private static CaseTasksResponse of(CaseTaskList own, List<VisibleTask> tasks) {
+    CaseView view = own.view();
     Instant now = view.assessment().about();
     return new CaseTasksResponse(
+        own.rows().stream().map(row -> OwnTasksResponse.Row.of(row.listed())).toList(),
         matching(view, tasks, shown -> shown.isToDo(now)),
         matching(view, tasks, shown -> shown.own() && shown.task().rank().queued()),
         matching(view, tasks, shown -> !shown.own() && shown.task().isCurrent(now)));

@@ -19,6 +19,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -35,11 +36,15 @@ public record CaseOverviewService(QueryRunner queries) {
    * @param contacts contact with the family, once it has begun and if the reader handles it
    */
   public record CaseOverview(
-      CaseView view,
+      CaseTaskList tasks,
       boolean intact,
       Map<String, Respondents> respondents,
       Optional<ContactsView> contacts,
-      Background background) {}
+      Background background) {
+    public CaseView view() {
+      return tasks.view();
+    }
+  }
 
   /**
    * What the overview draws from outside the case's own journal.
@@ -71,10 +76,11 @@ public record CaseOverviewService(QueryRunner queries) {
         ReadKind.CASE,
         reference,
         (request, opened) -> {
-          CaseView view = CaseService.currentView(request, opened);
+          CaseTaskList tasks = CaseTaskList.read(request, opened);
+          CaseView view = tasks.view();
           return Optional.of(
               new CaseOverview(
-                  view,
+                  tasks,
                   isIntact(request, opened.row().id()),
                   ReturnRequestService.outstandingRespondents(request, opened),
                   contacts(request, opened, view),

@@ -28,15 +28,18 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
   public void write(Store.Tx tx, PartnershipId partnership, String caseId) {
     // An action that was withdrawn still has a row to remove.
     if (caseFile.journal().stream().anyMatch(entry -> entry.event() instanceof ActionAgreed)) {
-      Set<Long> restricted = RestrictedContent.in(caseFile.journal()).redactedSequences();
-      tx.repository(ActionRepository.class)
-          .replace(
-              partnership,
-              caseId,
-              assessment.plan().actions().stream()
-                  .map(action -> row(caseId, action, restricted))
-                  .toList());
+      tx.repository(ActionRepository.class).replace(partnership, caseId, rows(caseId));
     }
+  }
+
+  public List<ActionRow> rows(String caseId) {
+    if (assessment.plan().actions().isEmpty()) {
+      return List.of();
+    }
+    Set<Long> restricted = RestrictedContent.in(caseFile.journal()).redactedSequences();
+    return assessment.plan().actions().stream()
+        .map(action -> row(caseId, action, restricted))
+        .toList();
   }
 
   /** A list reads an action straight from its entries only if no protection covers any of them. */

@@ -2,15 +2,18 @@ package org.candour.application.reviews.actions;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.common.projection.ActionProjector;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.application.common.store.actions.ActionRow;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -48,10 +51,35 @@ public final class AssignedActionQuery {
       return list(ASSIGNED);
     }
     return Stream.concat(
-            select(ASSIGNED, item -> item.assignedToCaller() && item.row().state().isOpen())
-                .stream(),
-            select(WAITING, item -> item.row().state().waits()).stream())
+            select(ASSIGNED, AssignedActionQuery::isAssigned).stream(),
+            select(WAITING, this::awaitsCaller).stream())
         .toList();
+  }
+
+  /** Returns those of {@link #all} that are in an open case, with their summaries. */
+  public Map<ActionItem, Summary> in(RequestContext.OpenedCase opened) {
+    Map<ActionItem, Summary> summaries = new LinkedHashMap<>();
+    ActionAccessPolicy policy = new ActionAccessPolicy(request);
+    for (ActionRow row :
+        new ActionProjector(opened.caseFile(), opened.assessment()).rows(opened.row().id())) {
+      ActionItem item = new ActionItem(opened.row().reference(), row, actions.isAssigned(row));
+      if (isAssigned(item) || awaitsCaller(item)) {
+        policy
+            .visibleIn(opened.row(), opened.caseFile(), opened.assessment())
+            .flatMap(
+                seen -> seen.plan().action(row.action()).map(action -> summarise(seen, action)))
+            .ifPresent(summary -> summaries.put(item, summary));
+      }
+    }
+    return summaries;
+  }
+
+  private static boolean isAssigned(ActionItem item) {
+    return item.assignedToCaller() && item.row().state().isOpen();
+  }
+
+  private boolean awaitsCaller(ActionItem item) {
+    return request.caller().inBusinessUnit() && item.row().state().waits();
   }
 
   /** Picks a filter's matches from the rows read together, unless those were cut short. */

@@ -1,11 +1,14 @@
 package org.candour.application.work.home;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
@@ -16,6 +19,7 @@ import org.candour.application.work.worklist.TaskQuery;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 
 /**
  * The business unit's tasks of chasing other people's overdue work. Each lasts until that work is
@@ -27,16 +31,7 @@ record ChaseTasks(TaskQuery inCases, OwnWork own, LateCounts late) {
 
   Stream<ListedTask> all() {
     List<ListRows.OpenTask> overdue = inCases.overdueOfOthers(MOST + 1);
-    List<ListedTask> tasks = new ArrayList<>();
-    overdue.stream()
-        .limit(MOST)
-        .collect(
-            Collectors.groupingBy(
-                row -> List.of(row.reference(), row.task().review(), row.task().step()),
-                LinkedHashMap::new,
-                Collectors.toList()))
-        .values()
-        .forEach(sameWork -> tasks.add(chase(sameWork)));
+    List<ListedTask> tasks = new ArrayList<>(oneByOne(overdue.stream().limit(MOST)).toList());
     if (overdue.size() > MOST) {
       tasks.add(together("other overdue tasks", "/work?whose=all&due=overdue"));
     }
@@ -52,6 +47,39 @@ record ChaseTasks(TaskQuery inCases, OwnWork own, LateCounts late) {
       tasks.add(together(Plural.count(recurring, "overdue recurring task"), "/overview#late"));
     }
     return tasks.stream();
+  }
+
+  /** Returns those of one case, which are what {@link TaskQuery#overdueOfOthers} finds in it. */
+  static Stream<ListedTask> in(CaseView view) {
+    if (!view.caller().inBusinessUnit()) {
+      return Stream.empty();
+    }
+    Instant now = view.assessment().about();
+    Set<List<String>> ownSteps =
+        view.tasks().stream()
+            .filter(VisibleTask::own)
+            .map(own -> List.of(own.task().review(), own.task().step()))
+            .collect(Collectors.toSet());
+    return oneByOne(
+        view.tasks().stream()
+            .map(VisibleTask::task)
+            .filter(
+                task ->
+                    task.isCurrent(now) && task.isOverdue(now) && task.kind() != Task.Kind.RETURN)
+            .filter(task -> !ownSteps.contains(List.of(task.review(), task.step())))
+            .map(task -> new ListRows.OpenTask(view.reference(), "", task)));
+  }
+
+  private static Stream<ListedTask> oneByOne(Stream<ListRows.OpenTask> overdue) {
+    return overdue
+        .collect(
+            Collectors.groupingBy(
+                row -> List.of(row.reference(), row.task().review(), row.task().step()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .stream()
+        .map(ChaseTasks::chase);
   }
 
   private static ListedTask chase(List<ListRows.OpenTask> sameWork) {

@@ -9,6 +9,7 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.engine.tasks.Task;
@@ -103,6 +104,24 @@ public record HomeService(QueryRunner queries) {
             .distinct()
             .toList();
     return onlySteps && references.size() == 1 ? Optional.of(references.get(0)) : Optional.empty();
+  }
+
+  /** Returns the user's tasks in a case, and logs the access. */
+  public Optional<CaseTaskList> inCase(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) -> Optional.of(CaseTaskList.read(request, opened)));
+  }
+
+  /** The same for choosing where to send the user. It logs nothing, so do not show any of it. */
+  public Optional<CaseTaskList> forRedirect(TenantUser user, String reference) {
+    return queries
+        .read(
+            user,
+            request -> request.open(reference).map(opened -> CaseTaskList.read(request, opened)))
+        .flatMap(tasks -> tasks);
   }
 
   /** Returns whether the user has a return to send in any case. */

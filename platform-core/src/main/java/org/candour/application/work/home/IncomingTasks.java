@@ -44,6 +44,15 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
         .flatMap(Function.identity());
   }
 
+  /** Returns the tasks in these lists that belong to a case. */
+  static Stream<ListedTask> inCases(RequestContext request, Set<HomeList> lists) {
+    IncomingTasks incoming =
+        new IncomingTasks(request, new WorkListQueries(request).owingScope(), lists);
+    return Stream.concat(
+        incoming.from(HomeList.ACCESS_REQUESTS, incoming::accessRequests),
+        incoming.from(HomeList.MEETING_RECORDS, incoming::meetingRecords));
+  }
+
   private Stream<ListedTask> from(HomeList list, Supplier<Stream<ListedTask>> tasks) {
     return withRows.contains(list) ? tasks.get() : Stream.empty();
   }

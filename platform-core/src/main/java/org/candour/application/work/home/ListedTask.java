@@ -3,12 +3,14 @@ package org.candour.application.work.home;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
+import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
@@ -107,6 +109,26 @@ public record ListedTask(
   /** Without a due date, the procedure's work comes last, and anything else counts as due today. */
   Instant sortsAt(Instant now) {
     return timing.dueBefore().orElse(kind == Kind.WORK ? Instant.MAX : now);
+  }
+
+  /** Orders what is overdue first, then what is due within a week. The rest is left as it is. */
+  static Comparator<ListedTask> mostPressing(Instant now) {
+    Instant soon = now.plus(WorkListQueries.SOON);
+    return Comparator.comparing((ListedTask task) -> !task.timing.overdue())
+        .thenComparing(
+            task ->
+                task.sortsAt(now).isBefore(now) || !task.sortsAt(now).isBefore(soon)
+                    ? Instant.MAX
+                    : task.sortsAt(now));
+  }
+
+  /** Returns a copy with the task's due date, if it has one. */
+  ListedTask dueAs(Task task, Instant now) {
+    Timing due =
+        new Timing(task.dueBefore(), task.isOverdue(now), Optional.empty(), Optional.empty());
+    return task.dueBefore().isEmpty()
+        ? this
+        : new ListedTask(kind, name, reference, about, note, path, due);
   }
 
   public static ListedTask of(ListRows.WorkRow row, Caller caller) {

@@ -2,6 +2,7 @@ package org.candour.application.work.worklist;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.lists.ListRows;
@@ -27,6 +28,12 @@ public final class OwnWork {
             new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
             dated,
             new AssignedActionQuery(request));
+  }
+
+  /** Returns the caller's actions and their own reminders in a case that they have opened. */
+  public static List<ListRows.WorkRow> personalIn(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    return WorkListPageBuilder.personalIn(request, opened);
   }
 
   /** Returns the first rows, with a total that is capped at {@link TaskRepository#COUNT_CAP}. */

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.notes.NoteService;
+import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.cases.notes.PrivateTask;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListRows.Task;
 import org.candour.application.common.lists.ListRows.WorkFilter.Due;
 import org.candour.application.common.lists.ListRows.WorkRow;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.progress.TaskRepository;
@@ -84,6 +86,30 @@ record WorkListPageBuilder(
                                 Optional.empty())))
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .toList());
+  }
+
+  static List<WorkRow> personalIn(RequestContext request, RequestContext.OpenedCase opened) {
+    CaseRow inCase = opened.row();
+    return Stream.concat(
+            new AssignedActionQuery(request)
+                .in(opened).entrySet().stream()
+                    .map(
+                        action ->
+                            row(
+                                action.getKey(),
+                                action.getValue().what(),
+                                inCase.about(),
+                                request)),
+            NoteService.list(request, opened).stream()
+                .flatMap(List::stream)
+                .filter(PrivateNote::isOpen)
+                .map(
+                    note ->
+                        row(
+                            new PrivateTask(inCase.id(), inCase.reference(), note),
+                            inCase.about(),
+                            request)))
+        .toList();
   }
 
   private List<WorkRow> display(List<LazyRow> rows) {

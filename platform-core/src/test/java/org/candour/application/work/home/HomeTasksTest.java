@@ -3,13 +3,18 @@ package org.candour.application.work.home;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
@@ -21,6 +26,7 @@ import org.candour.application.reviews.reports.ReportFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -86,22 +92,6 @@ class HomeTasksTest {
   }
 
   @Test
-  void for_the_business_unit_to_chase_another_owners_overdue_work(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    at.submit();
-    HomeService later =
-        new HomeService(
-            new QueryRunner(
-                db.store(),
-                at.casework().home().queries().cache(),
-                () -> TestStore.NOW.plus(Duration.ofDays(400))));
-
-    assertThat(later.today(at.user("manager"), false).orElseThrow().tasks().rows().stream())
-        .extracting(ListedTask::name)
-        .containsOnlyOnce("Chase the Independent Scrutineer: scrutineer's answer");
-  }
-
-  @Test
   void in_the_count_that_another_partnership_shows(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     DecidedCase.referred(at);
@@ -115,5 +105,69 @@ class HomeTasksTest {
                 new TenantUser(new PartnershipId("another"), account, Optional.of(account)), false))
         .containsExactly(home.counts(at.user(account.value()), false));
     assertThat(home.elsewhere(home.queries().signedIn(db.here(), account), false)).isEmpty();
+  }
+
+  @Test
+  void that_its_case_lists_too_whatever_it_arose_from(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+    TenantUser manager = at.user("manager");
+    String reference = at.casework().lists().cases(manager, "", 1).rows().get(0).reference();
+    LocalDate soon = LondonTime.dayOf(TestStore.NOW).plusDays(20);
+    ActionCommand.AgreeActions.Agreed action =
+        new ActionCommand.AgreeActions.Agreed(
+            "Train the staff.", "council", Optional.empty(), soon);
+    PanelFixture.done(
+        at.casework()
+            .cases()
+            .execute(
+                manager,
+                reference,
+                new ActionCommand.AgreeActions(
+                    "review-1",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(action)),
+                CommandOptions.now()));
+    at.casework()
+        .notes()
+        .save(manager, reference, "call", "Ring the school.", Optional.of(soon), false);
+    HomeService later =
+        new HomeService(
+            new QueryRunner(
+                db.store(),
+                at.casework().home().queries().cache(),
+                () -> TestStore.NOW.plus(Duration.ofDays(400))));
+
+    Set<String> names = new HashSet<>();
+    for (String person : List.of("manager", "director", "nurse", "officer")) {
+      List<ListedTask> onHome =
+          later
+              .tasks(at.user(person), ListRows.WorkFilter.Due.ALL, 1, false)
+              .orElseThrow()
+              .page()
+              .rows()
+              .stream()
+              .filter(task -> task.reference().equals(reference))
+              .toList();
+      List<ListedTask> inCase =
+          later.inCase(at.user(person), reference).stream()
+              .flatMap(list -> list.rows().stream())
+              .map(CaseTaskList.Row::listed)
+              .toList();
+
+      assertThat(inCase)
+          .as(person)
+          .usingRecursiveFieldByFieldElementComparatorOnFields(
+              "kind", "name", "path", "timing.dueBefore", "timing.overdue")
+          .containsExactlyInAnyOrderElementsOf(onHome);
+      inCase.forEach(task -> names.add(task.name()));
+    }
+    assertThat(names)
+        .contains(
+            "Train the staff.",
+            "Ring the school.",
+            "Chase the Independent Scrutineer: scrutineer's answer");
   }
 }

@@ -17,6 +17,7 @@ import org.candour.application.work.home.HomeService;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
@@ -30,6 +31,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class AuditFormController extends AbstractController {
+  @Inject NextTask nextTask;
   @Inject AuditService auditService;
   @Inject HomeService homeService;
 
@@ -56,23 +58,27 @@ public class AuditFormController extends AbstractController {
           case "concern" -> urls.concerns() + "?about=" + Urls.encode(agency + "/" + subject);
           default -> urls.form(agency, subject);
         };
-    return answerFlow(view)
-        .save(
-            form,
-            (data, options) ->
-                auditService.execute(
-                    user(),
-                    reference,
-                    new AuditCommand.AnswerAudit(
-                        agency,
-                        subject,
-                        answers(view, data),
-                        data.is("do", "nothing"),
-                        sends,
-                        false),
-                    options),
-            next,
-            sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            answerFlow(view)
+                .save(
+                    form,
+                    (data, options) ->
+                        auditService.execute(
+                            user(),
+                            reference,
+                            new AuditCommand.AnswerAudit(
+                                agency,
+                                subject,
+                                answers(view, data),
+                                data.is("do", "nothing"),
+                                sends,
+                                false),
+                            options),
+                    next,
+                    sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED));
   }
 
   private FormFlow answerFlow(AuditFormView view) {
@@ -102,17 +108,21 @@ public class AuditFormController extends AbstractController {
   public Response moderate(@PathParam("agency") String agency, FormData form) {
     AuditFormView view = openToModerate(agency);
 
-    return moderationFlow(view)
-        .save(
-            form,
-            (data, options) ->
-                auditService.execute(
-                    user(),
-                    reference,
-                    new AuditCommand.ModerateAudit(agency, answers(view, data)),
-                    options),
-            AuditUrls.of(view.of()).base(),
-            FlashMessage.AUDIT_MODERATED);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            moderationFlow(view)
+                .save(
+                    form,
+                    (data, options) ->
+                        auditService.execute(
+                            user(),
+                            reference,
+                            new AuditCommand.ModerateAudit(agency, answers(view, data)),
+                            options),
+                    AuditUrls.of(view.of()).base(),
+                    FlashMessage.AUDIT_MODERATED));
   }
 
   private FormFlow moderationFlow(AuditFormView view) {

@@ -18,6 +18,7 @@ import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
@@ -33,6 +34,7 @@ import org.candour.web.people.InvitationLinkPage;
 @Controller
 @RequestScoped
 public class CaseLearningController extends AbstractController {
+  @Inject NextTask nextTask;
   @Inject LearningService learningService;
   @Inject EmailAvailability email;
   @Inject HttpServletRequest request;
@@ -69,14 +71,22 @@ public class CaseLearningController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData fields) {
     CaseLearning learning = open();
-    return route(learning)
-        .map(
-            route ->
-                route.flow().editing(route.initial()).merge(fields, data -> submit(route, data)))
-        .orElseGet(
-            () ->
-                FormFlow.keepingDraft(
-                    PageResponses.redirectTo(tabUrl(learning), FlashMessage.FORM_UNAVAILABLE)));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            route(learning)
+                .map(
+                    route ->
+                        route
+                            .flow()
+                            .editing(route.initial())
+                            .merge(fields, data -> submit(route, data)))
+                .orElseGet(
+                    () ->
+                        FormFlow.keepingDraft(
+                            PageResponses.redirectTo(
+                                tabUrl(learning), FlashMessage.FORM_UNAVAILABLE))));
   }
 
   private Response submit(LearningRoute route, FormData data) {

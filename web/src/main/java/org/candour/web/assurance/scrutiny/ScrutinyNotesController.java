@@ -21,6 +21,7 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.engine.challenges.ChallengeSubjects;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -44,6 +45,7 @@ public class ScrutinyNotesController extends AbstractController {
           "note", List.of(Note.values()), ScrutinyNotesPage::code, "Select the type of note");
   private static final Control<String> TEXT = text("text").required("Enter the note");
 
+  @Inject NextTask nextTask;
   @Inject CaseService caseService;
 
   @GET
@@ -60,11 +62,15 @@ public class ScrutinyNotesController extends AbstractController {
     String here = CaseHeader.url(view.caller(), reference) + "/scrutiny";
     if (ChallengeAnswerForm.isSent(data)) {
       String next = DeclarationLinks.returnPath(view.caller(), data.text("next")).orElse(here);
-      return new ChallengeAnswerForm(caseService, user(), reference)
-          .submit(
-              flow,
-              data,
-              answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED));
+      return nextTask.after(
+          user(),
+          reference,
+          () ->
+              new ChallengeAnswerForm(caseService, user(), reference)
+                  .submit(
+                      flow,
+                      data,
+                      answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED)));
     }
     Map<String, ChallengeSubject> subjects =
         new ChallengeSubjects(view.assessment())

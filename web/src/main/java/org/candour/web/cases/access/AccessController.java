@@ -20,6 +20,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeService;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -39,6 +40,7 @@ public class AccessController extends AbstractController {
   private static final String FORMS =
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
 
+  @Inject NextTask nextTask;
   @Inject AccessService accessService;
   @Inject HomeService homeService;
 
@@ -67,7 +69,8 @@ public class AccessController extends AbstractController {
     Caller caller = caller();
     AccessForm form = new AccessForm(action, data);
     FormFlow flow = form.addChecks(flow(caller));
-    return flow.ifValid(data, () -> execute(caller, form, flow));
+    return nextTask.after(
+        user(), reference, () -> flow.ifValid(data, () -> execute(caller, form, flow)));
   }
 
   private Response execute(Caller caller, AccessForm form, FormFlow flow) {

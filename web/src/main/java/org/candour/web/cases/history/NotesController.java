@@ -20,6 +20,7 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -35,6 +36,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 public class NotesController extends AbstractController {
   private static final String SHARED_TEXT = "shared-text";
 
+  @Inject NextTask nextTask;
   @Inject CaseOverviewService caseOverviewService;
   @Inject NoteService noteService;
   @Inject SharedNoteService sharedNoteService;
@@ -65,10 +67,15 @@ public class NotesController extends AbstractController {
     Optional<PrivateNote> edited = findNote(notes, data.text(PrivateNoteForm.NOTE));
     FormFlow flow =
         flow(view, notes, edited).controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
-    return flow.merge(
-        data,
-        merged ->
-            flow.ifValid(merged, () -> save(view, new PrivateNoteForm(merged, edited), flow)));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.merge(
+                data,
+                merged ->
+                    flow.ifValid(
+                        merged, () -> save(view, new PrivateNoteForm(merged, edited), flow))));
   }
 
   private CaseOverviewService.CaseHistory openHistory() {

@@ -21,6 +21,7 @@ import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.worklist.ListService;
 import org.candour.web.cases.AgencyRequestCard;
@@ -28,6 +29,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ManageCasePage;
+import org.candour.web.cases.TaskLinks;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.cases.returns.ReturnsTab;
 import org.candour.web.common.AbstractController;
@@ -59,7 +61,7 @@ public class CaseController extends AbstractController {
     }
     Page frame = CaseHeader.page(caller, view.title());
     if (view.isLimited()) {
-      return showLimited(view);
+      return showLimited(overview.tasks());
     }
     if (view.assessment().reviews().isEmpty()) {
       // A referral without effect has no review to summarise. The list of steps says what to do.
@@ -75,7 +77,7 @@ public class CaseController extends AbstractController {
                     listService.cases(caller.user(), other, 1).rows().stream()
                         .anyMatch(row -> row.reference().equals(other)));
     CasePage page =
-        new CaseOverviewBuilder(view, head, overview.background())
+        new CaseOverviewBuilder(overview.tasks(), head, overview.background())
             .page(
                 overview.intact(),
                 review,
@@ -101,7 +103,8 @@ public class CaseController extends AbstractController {
   }
 
   /** An agency contact whose only request this is gets no menu. */
-  private Response showLimited(CaseView view) {
+  private Response showLimited(CaseTaskList tasks) {
+    CaseView view = tasks.view();
     Caller caller = view.caller();
     List<ReturnView> requests =
         AgencyRequestCard.outstanding(view).stream()
@@ -115,7 +118,7 @@ public class CaseController extends AbstractController {
             && homeService.soleRequest(caller.user()).equals(Optional.of(view.reference()));
     Page layout = only ? frame.withoutNavigation() : frame;
     LimitedCasePage page =
-        LimitedCasePage.of(view, requests, homeService.contact(caller.user(), view.reference()));
+        LimitedCasePage.of(tasks, requests, homeService.contact(caller.user(), view.reference()));
     return matterPage(view)
         .map(
             matter ->
@@ -159,7 +162,7 @@ public class CaseController extends AbstractController {
   public Response task(@PathParam("review") String review, @PathParam("step") String step) {
     CaseView view = openCase();
     return view.toDeclare().isEmpty()
-        ? PageResponses.redirectTo(new CaseOverviewBuilder(view).taskUrl(review, step))
+        ? PageResponses.redirectTo(new TaskLinks(view).url(review, step))
         : CaseHeader.redirectToDeclarations(view.caller(), view);
   }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.reviews.contacts.ContactsView;
-import org.candour.domain.pathway.ReviewType;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -29,24 +29,21 @@ import org.candour.web.cases.DelayCard;
 import org.candour.web.cases.MeetingLine;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
-import org.candour.web.cases.TaskLinks;
-import org.candour.web.cases.ToDo;
 import org.candour.web.cases.family.FamilyCard;
 import org.candour.web.cases.links.LinkedCaseLine;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
-import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;
 import org.candour.web.reviews.commission.RequestLine;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
 public record CaseOverviewBuilder(
-    CaseView view, CaseHeader head, CaseOverviewService.Background background) {
+    CaseTaskList own, CaseHeader head, CaseOverviewService.Background background) {
 
   private static final int LATEST_ENTRIES = 6;
 
   public CaseOverviewBuilder(CaseView view) {
-    this(view, CaseHeader.of(view, ""), CaseOverviewService.Background.NONE);
+    this(CaseTaskList.of(view), CaseHeader.of(view, ""), CaseOverviewService.Background.NONE);
   }
 
   /**
@@ -63,42 +60,42 @@ public record CaseOverviewBuilder(
     ReviewProgress progress = ReviewProgress.of(review, now());
     List<StepStatus> requests = currentReturns(review, progress).toList();
     Optional<OutcomeView> outcome =
-        progress.outcome().map(made -> OutcomeView.of(made, review, view, head.base()));
+        progress.outcome().map(made -> OutcomeView.of(made, review, view(), head.base()));
     boolean begun = hasMovedOn(progress);
     return new CasePage(
         head,
         intact,
-        view.assessment().reviews().stream().map(each -> summary(each, review)).toList(),
-        view.assessment().closure().isPresent() || !view.reads(review.review())
+        view().assessment().reviews().stream().map(each -> summary(each, review)).toList(),
+        view().assessment().closure().isPresent() || !view().reads(review.review())
             ? List.of()
             : StageView.of(
                 review,
                 progress,
-                view,
+                view(),
                 outcome.filter(made -> begun).map(OutcomeView::href).orElse("")),
         outcome.filter(made -> !begun).stream().toList(),
         tasks(review, requests, returns),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
-        DelayCard.of(review, view),
-        view.nationalDeadline(review).map(NationalDeadline::message).orElse(""),
-        ReferralSummary.of(review, view, head.base()),
+        DelayCard.of(review, view()),
+        view().nationalDeadline(review).map(NationalDeadline::message).orElse(""),
+        ReferralSummary.of(review, view(), head.base()),
         requests.stream().map(step -> returns.section(review, step)).toList(),
-        FamilyCard.of(view),
-        SubjectCards.of(view, head.base(), contacts).stream().toList(),
-        MeetingLine.next(view, now()),
+        FamilyCard.of(view()),
+        SubjectCards.of(view(), head.base(), contacts).stream().toList(),
+        MeetingLine.next(view(), now()),
         new CasePage.ReviewWork(
             begun,
-            DraftCard.of(review, view).stream().toList(),
-            ReviewerCard.of(review, view, head.base(), background).stream().toList(),
+            DraftCard.of(review, view()).stream().toList(),
+            ReviewerCard.of(review, view(), head.base(), background).stream().toList(),
             background.commissions().stream()
                 .filter(
                     commission -> commission.ownReview() && commission.id().equals(review.review()))
-                .flatMap(commission -> RequestLine.all(view, commission).stream())
+                .flatMap(commission -> RequestLine.all(view(), commission).stream())
                 .toList(),
             contacts.flatMap(FamilyContactCard::of).stream().toList()),
-        new CaseNotices(view, head.base(), returns.respondents()).links(),
-        LinkedCaseLine.all(background.linked(), view.caller()),
-        new CasePageFactory(view).latestEvents(LATEST_ENTRIES));
+        new CaseNotices(view(), head.base(), returns.respondents()).links(),
+        LinkedCaseLine.all(background.linked(), view().caller()),
+        new CasePageFactory(view()).latestEvents(LATEST_ENTRIES));
   }
 
   /** Whether the decision's stage is complete and a later one has something recorded. */
@@ -116,10 +113,10 @@ public record CaseOverviewBuilder(
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */
   private ReviewStatus reviewToShow(@Nullable String chosen) {
-    return view.assessment().reviews().stream()
+    return view().assessment().reviews().stream()
         .min(
             Comparator.comparing((ReviewStatus review) -> !review.review().equals(chosen))
-                .thenComparing(review -> !view.reads(review.review()))
+                .thenComparing(review -> !view().reads(review.review()))
                 .thenComparing(
                     review ->
                         review.due().stream()
@@ -134,7 +131,7 @@ public record CaseOverviewBuilder(
    */
   private Stream<StepStatus> currentReturns(ReviewStatus review, ReviewProgress progress) {
     return review.steps().stream()
-        .filter(step -> view.reads(review.review()))
+        .filter(step -> view().reads(review.review()))
         .filter(step -> review.type().asksForReturn(step.step()))
         .filter(step -> step.doneOutside() || !step.agencies().isEmpty())
         .filter(
@@ -162,19 +159,18 @@ public record CaseOverviewBuilder(
         .anyMatch(later -> later.state() == StepStatus.State.MET);
   }
 
-  /** Sorts out the review's tasks. Returns that have a table of their own are not listed again. */
+  /**
+   * Lists the reader's tasks in the case, and other people's in the review. Returns that have a
+   * table of their own are not listed again.
+   */
   private CasePage.Tasks tasks(
       ReviewStatus review, List<StepStatus> requests, ReturnsPageBuilder returns) {
     List<VisibleTask> all =
-        view.tasks().stream()
+        view().tasks().stream()
             .filter(shown -> shown.task().concerns(review.review()))
             .sorted(Comparator.comparing(VisibleTask::task, Task.mostUrgent(now())))
             .toList();
-    List<OverviewTask> own =
-        all.stream()
-            .filter(shown -> shown.isToDo(now()))
-            .map(shown -> OverviewTask.of(shown.task(), view))
-            .toList();
+    List<OverviewTask> rows = OverviewTask.all(own);
     List<Task> waiting =
         all.stream()
             .filter(shown -> !shown.own())
@@ -185,14 +181,16 @@ public record CaseOverviewBuilder(
             .sorted(Comparator.comparing(task -> task.dueBefore().orElse(Instant.MAX)))
             .toList();
     return new CasePage.Tasks(
-        awaited(all).stream().toList(),
-        own.stream().limit(1).toList(),
+        rows.stream().anyMatch(OverviewTask::isOverdue)
+            ? List.of()
+            : awaited(all).stream().toList(),
+        rows.stream().limit(1).toList(),
         all.isEmpty()
-            && view.reads(review.review())
+            && view().reads(review.review())
             && review.steps().stream().allMatch(StepStatus::isDone),
-        own.stream().skip(1).toList(),
+        rows.stream().skip(1).toList(),
         (int) all.stream().filter(shown -> shown.own() && shown.task().rank().queued()).count(),
-        new WaitingRows(view, background, returns).of(waiting));
+        new WaitingRows(view(), background, returns).of(waiting));
   }
 
   /** Returns the review's next task, if it is another person's and pressing. */
@@ -207,12 +205,12 @@ public record CaseOverviewBuilder(
                     task.waitingFor(
                         all.stream().filter(other -> other.task().isSameWorkAs(task)).count()),
                     task.name(),
-                    OverviewTask.due(task, view)));
+                    OverviewTask.due(task, view())));
   }
 
   private CasePage.Review summary(ReviewStatus review, ReviewStatus shown) {
     String status = "";
-    if (view.assessment().reviews().size() > 1 && view.reads(review.review())) {
+    if (view().assessment().reviews().size() > 1 && view().reads(review.review())) {
       ReviewProgress progress = ReviewProgress.of(review, now());
       status =
           Stream.of(
@@ -234,44 +232,11 @@ public record CaseOverviewBuilder(
         review.review().equals(shown.review()));
   }
 
-  /** Returns the URL for doing a task, or of its status if it is not the user's. */
-  String taskUrl(String review, String step) {
-    boolean itself = review.equals("case");
-    String id = itself ? ReviewType.OF_CASE : review;
-    String anchor = itself ? "#the-case" : "#review-" + Urls.encode(review);
-    return ownTasks()
-        .filter(task -> task.review().equals(id) && task.step().equals(step))
-        .findFirst()
-        .map(new TaskLinks(view)::url)
-        .orElse(head.base() + "/steps" + anchor);
-  }
-
-  private Stream<Task> ownTasks() {
-    return view.tasks().stream()
-        .filter(VisibleTask::own)
-        .map(VisibleTask::task)
-        .filter(task -> !task.isAhead(now()))
-        .sorted(Task.mostUrgent(now()));
-  }
-
-  /** Returns the user's tasks in every review, most urgent first. */
-  List<ToDo> todo() {
-    return ownTasks()
-        .filter(task -> task.rank().queued() || task.isCurrent(now()))
-        .map(
-            task ->
-                new ToDo(
-                    task.name(),
-                    new TaskLinks(view).url(task),
-                    "",
-                    task.dueBefore()
-                        .map(due -> Badge.listed(due, task.isOverdue(now()), now()))
-                        .orElse(new Badge(Badge.Look.REST, "No due date"))))
-        .distinct()
-        .toList();
+  private CaseView view() {
+    return own.view();
   }
 
   private Instant now() {
-    return view.assessment().about();
+    return view().assessment().about();
   }
 }

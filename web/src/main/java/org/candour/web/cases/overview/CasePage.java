@@ -55,7 +55,7 @@ public record CasePage(
   public record Review(String id, String type, String status, String href, boolean shown) {}
 
   /**
-   * The open tasks of the review and of the case itself.
+   * The reader's tasks in the whole case, and what the review is waiting for.
    *
    * @param awaited the review's next task, if it is another person's and is pressing
    * @param next the reader's most urgent task

@@ -11,6 +11,7 @@ import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -33,7 +34,6 @@ import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.KnownFactsPage;
-import org.candour.web.cases.ToDo;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -49,7 +49,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
  * @param tasks their tasks other than the requests
  * @param reports the signed-off reports that their body receives
  * @param sent what they or their agency have sent, each linked to where it can be read
- * @param actions their agency's actions
+ * @param actions their agency's actions, other than those that are their tasks
  * @param colleagues the URL for giving a colleague access; empty if they may not
  */
 public record LimitedCasePage(
@@ -59,7 +59,7 @@ public record LimitedCasePage(
     String purpose,
     List<AgencyRequestCard> requests,
     About about,
-    List<ToDo> tasks,
+    List<OverviewTask> tasks,
     List<Outcome> outcomes,
     List<Link> reports,
     List<Link> sent,
@@ -84,7 +84,9 @@ public record LimitedCasePage(
   public record Outcome(String label, String decided) {}
 
   public static LimitedCasePage of(
-      CaseView view, List<ReturnView> returns, Optional<BusinessUnitContact> contact) {
+      CaseTaskList own, List<ReturnView> returns, Optional<BusinessUnitContact> contact) {
+    CaseView view = own.view();
+    List<OverviewTask> tasks = OverviewTask.all(own);
     CaseHeader head = CaseHeader.of(view, "");
     List<AgencyRequestCard> requests = returns.stream().map(AgencyRequestCard::of).toList();
     List<String> agencies = requests.stream().map(AgencyRequestCard::agency).distinct().toList();
@@ -95,18 +97,17 @@ public record LimitedCasePage(
         returns.stream().findFirst().map(LimitedCasePage::purpose).orElse(""),
         requests,
         about(view),
-        new CaseOverviewBuilder(view)
-            .todo().stream()
-                .filter(
-                    task ->
-                        requests.stream()
-                            .noneMatch(request -> request.href().startsWith(task.href())))
-                .toList(),
+        tasks.stream()
+            .filter(
+                task ->
+                    requests.stream().noneMatch(request -> request.href().startsWith(task.href())))
+            .toList(),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         reports(view),
         sent(view, head.base()),
         view.assessment().plan().actions().stream()
             .map(action -> link(action, head.base()))
+            .filter(link -> tasks.stream().noneMatch(task -> task.href().equals(link.href())))
             .toList(),
         view.accessManagement().canManage() ? head.base() + "/access" : "",
         ContactCard.of(contact),

@@ -2,29 +2,54 @@ package org.candour.web.cases.overview;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.TaskLinks;
+import org.candour.web.work.worklist.TaskLine;
 
 /**
  * One of the reader's own tasks on the case overview.
  *
  * @param button the label of the button that starts it
  * @param detail its due date as a sentence, with any group that it is for; may be empty
+ * @param review the type of its review; empty unless the case has several
  */
-public record OverviewTask(String name, String href, String button, String detail, DueLabel due) {
+public record OverviewTask(
+    String name, String href, String button, String detail, String review, DueLabel due) {
 
   private static final int LONGEST_BUTTON = 32;
 
-  static OverviewTask of(Task task, CaseView view) {
+  static List<OverviewTask> all(CaseTaskList tasks) {
+    return tasks.rows().stream().map(row -> of(row, tasks.view())).toList();
+  }
+
+  private static OverviewTask of(CaseTaskList.Row row, CaseView view) {
+    TaskLine line = TaskLine.of(row.listed(), view.caller(), view.assessment().about());
+    return new OverviewTask(
+        line.name(),
+        new TaskLinks(view).url(row),
+        button(row),
+        row.task().map(task -> detail(task, view)).orElse(line.due().text() + "."),
+        row.task()
+            .filter(task -> view.assessment().reviews().size() > 1)
+            .flatMap(task -> view.assessment().review(task.review()))
+            .filter(review -> !review.type().isOfCase())
+            .map(review -> review.type().name())
+            .orElse(""),
+        row.task().map(task -> due(task, view)).orElse(line.due()));
+  }
+
+  private static String detail(Task task, CaseView view) {
     Instant now = view.assessment().about();
     LocalDate today = LondonTime.dayOf(now);
     Optional<String> group =
@@ -42,12 +67,7 @@ public record OverviewTask(String name, String href, String button, String detai
             .map(LondonTime::lastDay)
             .map(day -> introduction(task, day.isBefore(today)) + CaseDates.full(day, today) + ".");
     Optional<String> about = SubjectView.about(task, view);
-    return new OverviewTask(
-        task.name(),
-        new TaskLinks(view).url(task),
-        button(task),
-        Stream.of(about, group, date).flatMap(Optional::stream).collect(Collectors.joining(" ")),
-        due(task, view));
+    return Stream.of(about, group, date).flatMap(Optional::stream).collect(Collectors.joining(" "));
   }
 
   static DueLabel due(Task task, CaseView view) {
@@ -70,11 +90,15 @@ public record OverviewTask(String name, String href, String button, String detai
     return passed ? "It was due on " : "It is due by ";
   }
 
-  private static String button(Task task) {
-    if (task.kind() == Task.Kind.BOOK || task.kind() == Task.Kind.BOOK_AHEAD) {
+  private static String button(CaseTaskList.Row row) {
+    if (row.task()
+        .map(Task::kind)
+        .filter(kind -> kind == Task.Kind.BOOK || kind == Task.Kind.BOOK_AHEAD)
+        .isPresent()) {
       return "Book a meeting";
     }
-    return task.name().length() <= LONGEST_BUTTON ? task.name() : "Start this task";
+    String name = row.listed().name();
+    return name.length() <= LONGEST_BUTTON ? name : "Start this task";
   }
 
   public boolean isOverdue() {

@@ -11,6 +11,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -24,6 +25,7 @@ public abstract class AbstractReturnController extends AbstractController {
   /** The path of a return. */
   static final String PATH = "p/{partnership}/cases/{reference}/returns/{review}/{step}/{agency}";
 
+  @Inject NextTask nextTask;
   @Inject ReturnChangeService changes;
   @Inject ReturnsTab tab;
 
@@ -53,13 +55,17 @@ public abstract class AbstractReturnController extends AbstractController {
       FormData data,
       Supplier<ReturnChangeCommand> command,
       FlashMessage message) {
-    return flow.submit(
-        data,
-        options -> changes.execute(user(), reference, command.get(), options),
-        named ->
-            named
-                .map(this::confirm)
-                .orElseGet(() -> PageResponses.redirectTo(ReturnUrls.tab(view), message)));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.submit(
+                data,
+                options -> changes.execute(user(), reference, command.get(), options),
+                named ->
+                    named
+                        .map(this::confirm)
+                        .orElseGet(() -> PageResponses.redirectTo(ReturnUrls.tab(view), message))));
   }
 
   /** Answers with the page rather than a redirect, because an invitation link is not stored. */
@@ -67,11 +73,8 @@ public abstract class AbstractReturnController extends AbstractController {
     return tab.confirm(
         user(),
         reference,
-        view ->
-            RequestConfirmation.of(
-                contact,
-                contact.link().stream()
-                    .map(link -> InvitationLinkPage.of(link, request))
-                    .toList()));
+        RequestConfirmation.of(
+            contact,
+            contact.link().stream().map(link -> InvitationLinkPage.of(link, request)).toList()));
   }
 }

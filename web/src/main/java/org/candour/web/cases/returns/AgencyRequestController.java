@@ -29,6 +29,7 @@ import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -46,6 +47,7 @@ import org.candour.web.people.InvitationLinkPage;
 @RequestScoped
 public class AgencyRequestController extends AbstractController {
 
+  @Inject NextTask nextTask;
   @Inject CaseService caseService;
   @Inject ReturnRequestService returnRequestService;
   @Inject OrganisationService organisationService;
@@ -88,9 +90,13 @@ public class AgencyRequestController extends AbstractController {
     CaseView view = open();
     require(view.caller().canManageCases());
     RequestTarget target = target(view, form);
-    return form.is("do", "remind")
-        ? chase(view, target, form)
-        : request(view, new AgencyRequestForm(target, view.assessment().facts(), form));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            form.is("do", "remind")
+                ? chase(view, target, form)
+                : request(view, new AgencyRequestForm(target, view.assessment().facts(), form)));
   }
 
   private Response request(CaseView view, AgencyRequestForm form) {
@@ -134,16 +140,23 @@ public class AgencyRequestController extends AbstractController {
             returnRequestService.execute(view.caller().user(), reference, command.get(), options),
         receipt ->
             receipt.isPresent()
-                ? confirm(command.get(), receipt.get())
+                ? confirm(view, command.get(), receipt.get())
                 : PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.REQUEST_REPEATED));
   }
 
-  /** Answers with the page rather than a redirect, because the receipt is not stored. */
-  private Response confirm(ReturnRequestCommand command, RequestReceipt receipt) {
+  /** A receipt that leaves the user something to do is shown at once, because it is not stored. */
+  private Response confirm(CaseView view, ReturnRequestCommand command, RequestReceipt receipt) {
     List<InvitationLinkPage> links =
         receipt.links().stream().map(link -> InvitationLinkPage.of(link, request)).toList();
-    return tab.confirm(
-        user(), reference, view -> RequestConfirmation.of(receipt, command, view, links));
+    RequestConfirmation confirmation = RequestConfirmation.of(receipt, command, view, links);
+    if (!confirmation.needsNothingMore() || receipt.waiting()) {
+      return tab.confirm(user(), reference, confirmation);
+    }
+    return PageResponses.redirectTo(
+        ReturnUrls.tab(view),
+        command instanceof ReturnRequestCommand.ChaseReturns
+            ? FlashMessage.AGENCIES_REMINDED
+            : FlashMessage.RETURNS_REQUESTED);
   }
 
   private FormFlow requestFlow(CaseView view, AgencyRequestForm form) {

@@ -77,6 +77,11 @@ public record RequestConfirmation(
         links);
   }
 
+  /** Whether agencies were emailed, and the sender has no one to contact and no link to pass on. */
+  boolean needsNothingMore() {
+    return complete && !lines.isEmpty() && links.isEmpty();
+  }
+
   private static String requestHeading(RequestReceipt receipt) {
     int count = receipt.deliveries().size();
     if (count == 0) {

@@ -34,6 +34,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -61,6 +62,7 @@ public class ReturnController extends AbstractController {
           "This return was changed in another tab or by someone else. Both sets of changes are shown below. Check them, then send it again");
   private static final String NIL = "nil";
 
+  @Inject NextTask nextTask;
   @Inject AccessService accessService;
   @Inject ReturnService returnService;
   @Inject HomeService homeService;
@@ -222,8 +224,14 @@ public class ReturnController extends AbstractController {
   }
 
   private Response execute(ReturnForm form, ReturnCommand command, FlashMessage message) {
-    return execute(
-        form, command, () -> PageResponses.redirectTo(ReturnPage.url(form.view()), message));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            execute(
+                form,
+                command,
+                () -> PageResponses.redirectTo(ReturnPage.url(form.view()), message)));
   }
 
   private Response execute(ReturnForm form, ReturnCommand command, Supplier<Response> next) {

@@ -23,6 +23,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -43,6 +44,7 @@ public class ReturnUploadController extends AbstractUploadController {
 
   private static final String FILE = "file";
 
+  @Inject NextTask nextTask;
   @Inject ReturnRequestService requests;
 
   @GET
@@ -95,17 +97,21 @@ public class ReturnUploadController extends AbstractUploadController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(@QueryParam("upload") @DefaultValue("") String token, FormData data) {
     ReturnView view = open();
-    return withUpload(
-        view,
-        token,
-        data,
-        form ->
-            form.flow()
-                .submit(
-                    data,
-                    options -> uploads.save(view, form.command(data), options),
-                    UploadPage.of(view).back(),
-                    confirmation(view)));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            withUpload(
+                view,
+                token,
+                data,
+                form ->
+                    form.flow()
+                        .submit(
+                            data,
+                            options -> uploads.save(view, form.command(data), options),
+                            UploadPage.of(view).back(),
+                            confirmation(view))));
   }
 
   private static FlashMessage confirmation(ReturnView view) {

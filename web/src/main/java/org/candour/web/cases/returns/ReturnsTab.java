@@ -6,7 +6,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReturnRequestService;
@@ -33,18 +32,10 @@ public class ReturnsTab {
   }
 
   /** Shows the tab as it is after a command, under what the command did. */
-  Response confirm(
-      TenantUser user, String reference, Function<CaseView, RequestConfirmation> confirmation) {
+  Response confirm(TenantUser user, String reference, RequestConfirmation confirmation) {
     CaseReturns returns = open(user, reference);
     return FormFlow.endingDraft(
-        FormFlow.of(
-                form ->
-                    page(
-                        returns,
-                        Optional.of(confirmation.apply(returns.view())),
-                        Optional.empty(),
-                        1))
-            .show());
+        FormFlow.of(form -> page(returns, Optional.of(confirmation), Optional.empty(), 1)).show());
   }
 
   CaseReturns open(TenantUser user, String reference) {

@@ -25,6 +25,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.DelayCard;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
@@ -53,6 +54,7 @@ public class DelayController extends AbstractController {
   private static final Control<LocalDate> ENDED =
       Control.date("ended", "The end of the delay").required("Enter the date the delay ended");
 
+  @Inject NextTask nextTask;
   @Inject CaseService caseService;
 
   public record View(
@@ -67,13 +69,17 @@ public class DelayController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(@PathParam("review") String review, FormData sent) {
     CaseView view = openCase();
-    return flow(view, review)
-        .save(
-            sent,
-            (data, options) ->
-                caseService.execute(user(), reference, command(review, data), options),
-            overview(view, review),
-            FlashMessage.RECORDED);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow(view, review)
+                .save(
+                    sent,
+                    (data, options) ->
+                        caseService.execute(user(), reference, command(review, data), options),
+                    overview(view, review),
+                    FlashMessage.RECORDED));
   }
 
   @GET
@@ -88,14 +94,21 @@ public class DelayController extends AbstractController {
   @Path("end")
   public Response end(@PathParam("review") String review, FormData data) {
     CaseView view = openCase();
-    return endFlow(view, review)
-        .submit(
-            data,
-            options ->
-                caseService.execute(
-                    user(), reference, new DelayCommand.EndDelay(review, ENDED.get(data)), options),
-            overview(view, review),
-            FlashMessage.RECORDED);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            endFlow(view, review)
+                .submit(
+                    data,
+                    options ->
+                        caseService.execute(
+                            user(),
+                            reference,
+                            new DelayCommand.EndDelay(review, ENDED.get(data)),
+                            options),
+                    overview(view, review),
+                    FlashMessage.RECORDED));
   }
 
   /** The form says which it meant, so that a second new delay cannot overwrite the first. */

@@ -12,6 +12,7 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -27,6 +28,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class FactsController extends AbstractController {
+  @Inject NextTask nextTask;
   @Inject CaseService caseService;
 
   /**
@@ -59,11 +61,15 @@ public class FactsController extends AbstractController {
     if (form.hasConcurrentEdits()) {
       return form.showConflict();
     }
-    return form.flow()
-        .submit(
-            data,
-            options -> caseService.execute(user(), reference, form.command(), options),
-            CaseHeader.url(view.caller(), reference),
-            FlashMessage.FACTS);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            form.flow()
+                .submit(
+                    data,
+                    options -> caseService.execute(user(), reference, form.command(), options),
+                    CaseHeader.url(view.caller(), reference),
+                    FlashMessage.FACTS));
   }
 }

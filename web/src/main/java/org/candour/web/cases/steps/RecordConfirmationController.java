@@ -17,6 +17,7 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
@@ -46,6 +47,7 @@ public class RecordConfirmationController extends AbstractController {
           .map(Map.Entry::getValue);
   private static final Control<String> TEXT = Control.narrative("text", "The reason");
 
+  @Inject NextTask nextTask;
   @Inject CaseService caseService;
 
   @PathParam("place")
@@ -60,13 +62,17 @@ public class RecordConfirmationController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response submit(FormData data) {
     CaseView view = openCase();
-    return flow(view)
-        .reloading(() -> flow(openCase()))
-        .submit(
-            data,
-            options -> caseService.execute(user(), reference, command(data), options),
-            CaseHeader.url(view.caller(), reference),
-            FlashMessage.RECORDED);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow(view)
+                .reloading(() -> flow(openCase()))
+                .submit(
+                    data,
+                    options -> caseService.execute(user(), reference, command(data), options),
+                    CaseHeader.url(view.caller(), reference),
+                    FlashMessage.RECORDED));
   }
 
   private CaseCommand command(FormData data) {

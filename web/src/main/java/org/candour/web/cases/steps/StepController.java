@@ -38,6 +38,7 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -66,6 +67,7 @@ public class StepController extends AbstractController {
   /** The action that deals with all the notices of a decision. */
   private static final String NOTICES = "notices";
 
+  @Inject NextTask nextTask;
   @Inject AuditService auditService;
   @Inject ReportService reportService;
   @Inject CaseService caseService;
@@ -226,6 +228,10 @@ public class StepController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
+    return nextTask.after(user(), reference, () -> submit(data));
+  }
+
+  private Response submit(FormData data) {
     CaseView view = openCase();
     try {
       if (act.equals(NOTICE)) {

@@ -3,6 +3,7 @@ package org.candour.web.meetings.packs;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -35,6 +36,11 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 public abstract class AbstractPacksController extends AbstractController {
   @Inject PackService packs;
+
+  /** The case whose task led here; empty if the user came from the meeting. */
+  @QueryParam("case")
+  @DefaultValue("")
+  String fromCase = "";
 
   abstract PackTarget target();
 
@@ -142,7 +148,7 @@ public abstract class AbstractPacksController extends AbstractController {
       return PageResponses.redirectTo(layout.address() + "/" + view.packs().get(0).number());
     }
     return refusals.isEmpty()
-        ? listFlow(view).show()
+        ? listFlow(view).show(FormData.empty().with("case", fromCase))
         : listFlow(view)
             .reject(
                 FormData.empty(),

@@ -11,8 +11,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.Collection;
 import java.util.Optional;
 import org.candour.application.common.command.PackCommand;
+import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
@@ -20,6 +22,7 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -41,6 +44,7 @@ public class MeetingPacksController extends AbstractPacksController {
   @PathParam("meeting")
   String meeting = "";
 
+  @Inject NextTask nextTask;
   @Inject EmailAvailability email;
 
   @Override
@@ -73,14 +77,26 @@ public class MeetingPacksController extends AbstractPacksController {
     PackDispatch dispatch = dispatch();
     PackCommand.SendPack command =
         new PackCommand.SendPack(FormAnswers.of(dispatch.openQuestions(), formData).values());
-    return flow(dispatch)
-        .submit(
-            formData,
-            options -> packs.send(user(), target(), command, options),
-            sent -> {
-              SendPackPanel panel = sendPanel(sent, FormView.empty());
-              return PageResponses.redirectTo(panel.meetingUrl(), panel.confirmation());
-            });
+    return nextTask.after(
+        user(),
+        caseOf(dispatch, formData),
+        () ->
+            flow(dispatch)
+                .submit(
+                    formData,
+                    options -> packs.send(user(), target(), command, options),
+                    sent -> {
+                      SendPackPanel panel = sendPanel(sent, FormView.empty());
+                      return PageResponses.redirectTo(panel.meetingUrl(), panel.confirmation());
+                    }));
+  }
+
+  /**
+   * Returns the case whose task this is: the meeting's only one, or that from which the user came.
+   */
+  private static String caseOf(PackDispatch dispatch, FormData formData) {
+    Collection<MeetingView.CaseLabel> cases = dispatch.meeting().cases().values();
+    return cases.size() == 1 ? cases.iterator().next().reference() : formData.text("case");
   }
 
   private FormFlow flow(PackDispatch dispatch) {

@@ -19,14 +19,10 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.application.meetings.packs.PackTarget;
-import org.candour.application.messaging.mail.EmailAvailability;
-import org.candour.application.messaging.mail.MailService;
-import org.candour.application.messaging.mail.MailView;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.body.AgendaItem;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -39,6 +35,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.meetings.MeetingControls;
+import org.candour.web.meetings.MeetingEmailWarning;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.business.ItemPage;
 import org.candour.web.meetings.decision.DecisionForm;
@@ -64,9 +61,9 @@ public abstract class AbstractMeetingController extends AbstractController {
   @Inject private ActionService actionService;
   @Inject private AttachmentService attachments;
   @Inject private CaseService caseService;
-  @Inject private MailService mailService;
+
   @Inject private PackService packs;
-  @Inject private EmailAvailability email;
+  @Inject private MeetingEmailWarning emailWarning;
   @Inject private PageClock clock;
 
   @PathParam("body")
@@ -216,7 +213,7 @@ public abstract class AbstractMeetingController extends AbstractController {
     return new FormPage(
         "meetings/meeting.vm",
         MeetingPage.layout(view.caller(), view),
-        new MeetingPageFactory(screen, pack, emailWarning(view))
+        new MeetingPageFactory(screen, pack, emailWarning.of(view))
             .page(form.data(), notice, decision, business));
   }
 
@@ -244,28 +241,5 @@ public abstract class AbstractMeetingController extends AbstractController {
     return new ItemPage.Monitored(
         progress.label() + " actions",
         actionService.listAll(user(), new ActionSearchCriteria("", "", progress, "")));
-  }
-
-  private String emailWarning(MeetingView view) {
-    if (!view.caller().canManageMeetings()) {
-      return "";
-    }
-    if (!email.isEnabled(view.caller())) {
-      return "Email is not set up here. Tell members yourself about this meeting and any changes.";
-    }
-    List<String> names =
-        mailService.view(view.caller().user()).stream()
-            .flatMap(mail -> mail.unreached().stream())
-            .filter(
-                person ->
-                    view.expected().stream()
-                        .anyMatch(invitee -> invitee.person().equals(person.person())))
-            .map(MailView.Unreached::name)
-            .toList();
-    return names.isEmpty()
-        ? ""
-        : "We have no email address for "
-            + Sentence.or(names)
-            + ". Tell them yourself about this meeting and any changes.";
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web.meetings.sitting;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -17,6 +18,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -37,6 +39,11 @@ public class DecisionController extends AbstractMeetingController {
       Control.text("guest").parse(PersonId::of, NO_GUEST).required(NO_GUEST);
   private static final Control<PersonId> UNINVITED =
       Control.text("uninvite").parse(PersonId::of, "Select an invitation to withdraw");
+
+  /** The button that records the decision and stays in the meeting. */
+  private static final String NEXT_CASE = "decide-and-continue";
+
+  @Inject NextTask nextTask;
 
   @PathParam("item")
   String item = "";
@@ -81,7 +88,16 @@ public class DecisionController extends AbstractMeetingController {
               screen, data, WITHDRAWING, AgendaCommand.DeclareInterest::new, FlashMessage.INTEREST);
       case "invite" ->
           aboutPerson(screen, data, GUEST, AgendaCommand.Invite::new, FlashMessage.INVITED);
-      default -> conclude(screen, decisionForm(screen).orElseThrow(NotFoundException::new), data);
+      case NEXT_CASE -> conclude(screen, data);
+      default ->
+          nextTask.after(
+              user(),
+              screen
+                  .openCase()
+                  .flatMap(screen.view()::label)
+                  .orElseThrow(NotFoundException::new)
+                  .reference(),
+              () -> conclude(screen, data));
     };
   }
 
@@ -98,13 +114,14 @@ public class DecisionController extends AbstractMeetingController {
             view -> stay(data.with(person.name(), ""), message));
   }
 
-  private Response conclude(MeetingScreen screen, DecisionForm form, FormData sent) {
+  private Response conclude(MeetingScreen screen, FormData sent) {
+    DecisionForm form = decisionForm(screen).orElseThrow(NotFoundException::new);
     FormData data = form.withSuggestions(sent);
     FormFlow flow =
         flow(screen)
             .requiredVersion(screen.view().tag())
             .refusals(reasons -> reasons.stream().map(form::toFieldError).toList());
-    String url = MeetingPage.address(screen.view()) + Urls.of("items", item);
+    String url = data.is(BUTTON, NEXT_CASE) ? MeetingPage.address(screen.view()) : screen.url();
     if (data.is(BUTTON, "disagree")) {
       return flow.check(form::checkDisagreement)
           .submit(
@@ -128,13 +145,13 @@ public class DecisionController extends AbstractMeetingController {
             view -> confirm(view, url, FlashMessage.DECIDED));
   }
 
-  /**
-   * Goes on to the next item, unless the outcome has no effect yet, which its own item explains.
-   */
-  private Response confirm(MeetingView view, String itemUrl, FlashMessage message) {
+  /** An outcome that has no effect yet is explained on its own item. */
+  private Response confirm(MeetingView view, String nextUrl, FlashMessage message) {
     return view.caseItems().outcomeWarnings().getOrDefault(item, List.of()).isEmpty()
-        ? PageResponses.redirectTo(MeetingPage.address(view), message)
-        : PageResponses.redirectTo(itemUrl, FlashMessage.OUTCOME_WITHOUT_EFFECT);
+        ? PageResponses.redirectTo(nextUrl, message)
+        : PageResponses.redirectTo(
+            MeetingPage.address(view) + Urls.of("items", item),
+            FlashMessage.OUTCOME_WITHOUT_EFFECT);
   }
 
   private Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {

@@ -86,4 +86,10 @@ public record SittingPage(
       return entry.contains(other);
     }
   }
+
+  /** Whether a case other than the open one has yet to be taken. */
+  public boolean hasAnotherCase() {
+    return agenda.entries().stream()
+        .anyMatch(entry -> entry.isCase() && entry.status().isEmpty() && !open.is(entry));
+  }
 }

@@ -21,6 +21,7 @@ import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -37,6 +38,7 @@ import org.candour.web.people.InvitationLinkPage;
 @Controller
 @RequestScoped
 public class ReviewerController extends AbstractController {
+  @Inject NextTask nextTask;
   @Inject CommissionService commissionService;
   @Inject EmailAvailability email;
   @Inject HttpServletRequest request;
@@ -79,12 +81,17 @@ public class ReviewerController extends AbstractController {
           PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE));
     }
     ReviewerSelection selection = found.get();
-    return flow(selection, data)
-        .submit(
-            data,
-            options ->
-                commissionService.execute(user(), reference, command(selection, data), options),
-            after -> confirm(selection.action(), after));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow(selection, data)
+                .submit(
+                    data,
+                    options ->
+                        commissionService.execute(
+                            user(), reference, command(selection, data), options),
+                    after -> confirm(selection.action(), after)));
   }
 
   /** Empty if the query names no form that is for this user. */

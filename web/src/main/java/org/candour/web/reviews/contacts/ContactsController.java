@@ -27,6 +27,7 @@ import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyMember;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -39,6 +40,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class ContactsController extends AbstractController {
+  @Inject NextTask nextTask;
   @Inject ListService listService;
   @Inject ContactService contactService;
   @Inject CaseService caseService;
@@ -148,7 +150,8 @@ public class ContactsController extends AbstractController {
       return submit(forms.noteFlow(), data, () -> forms.noteCommand(data), forms.back());
     }
     ReviewStepKey key = new ReviewStepKey(review, step);
-    return submit(stepFlow(forms, key), data, () -> forms.stepCommand(key, data), forms.back());
+    return submit(
+        stepFlow(forms, key), data, () -> forms.stepCommand(key, data), ContactUrls.list(view));
   }
 
   @GET
@@ -178,11 +181,15 @@ public class ContactsController extends AbstractController {
 
   private Response submit(
       FormFlow flow, FormData data, Supplier<CaseCommand> command, String nextUrl) {
-    return flow.submit(
-        data,
-        options -> caseService.execute(user(), reference, command.get(), options),
-        nextUrl,
-        FlashMessage.RECORDED);
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.submit(
+                data,
+                options -> caseService.execute(user(), reference, command.get(), options),
+                nextUrl,
+                FlashMessage.RECORDED));
   }
 
   private static FamilyContactDetailsForm detailsForm(ContactsView view, String member) {

@@ -26,6 +26,7 @@ import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -53,6 +54,7 @@ public class DocumentController extends AbstractController {
   private static final Control<String> WHERE = Control.text("where");
   private static final Control<String> TEXT = Control.text("text");
 
+  @Inject NextTask nextTask;
   @Inject DocumentService documentService;
 
   @PathParam("review")
@@ -88,12 +90,16 @@ public class DocumentController extends AbstractController {
                 BODIES.get(data),
                 CLOSES.get(data),
                 MESSAGE.find(data).orElse(""));
-    return flow.controls(BODIES, CLOSES)
-        .refusalAt(CommentEvent.DraftCirculated.MESSAGE, MESSAGE.name())
-        .submit(
-            data,
-            options -> execute(command.get(), options),
-            after -> redirect(after, FlashMessage.DRAFT_CIRCULATED));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.controls(BODIES, CLOSES)
+                .refusalAt(CommentEvent.DraftCirculated.MESSAGE, MESSAGE.name())
+                .submit(
+                    data,
+                    options -> execute(command.get(), options),
+                    after -> redirect(after, FlashMessage.DRAFT_CIRCULATED)));
   }
 
   private Response answer(FormFlow flow, FormData data) {
@@ -107,12 +113,16 @@ public class DocumentController extends AbstractController {
         () ->
             new CommentCommand.AnswerComment(
                 review, document, comment, accepted.get(data), reply.find(data).orElse(""));
-    return flow.controls(accepted)
-        .refusalAt(CommentEvent.CommentAnswered.REPLY, reply.name())
-        .submit(
-            data,
-            options -> execute(command.get(), options),
-            after -> redirect(after, FlashMessage.COMMENT_ANSWERED));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.controls(accepted)
+                .refusalAt(CommentEvent.CommentAnswered.REPLY, reply.name())
+                .submit(
+                    data,
+                    options -> execute(command.get(), options),
+                    after -> redirect(after, FlashMessage.COMMENT_ANSWERED)));
   }
 
   private Response comment(FormFlow flow, FormData data) {
@@ -127,10 +137,15 @@ public class DocumentController extends AbstractController {
             WHERE.find(data).orElse(""),
             TEXT.find(data).orElse(""));
     FlashMessage message = noComments ? FlashMessage.NO_COMMENTS : FlashMessage.COMMENT_SENT;
-    return flow.controls(AGENCY)
-        .refusalAt(CommentEvent.DraftCommented.WHERE, WHERE.name())
-        .refusalAt(CommentEvent.DraftCommented.TEXT, TEXT.name())
-        .submit(data, options -> execute(command, options), after -> redirect(after, message));
+    Supplier<Response> send =
+        () ->
+            flow.controls(AGENCY)
+                .refusalAt(CommentEvent.DraftCommented.WHERE, WHERE.name())
+                .refusalAt(CommentEvent.DraftCommented.TEXT, TEXT.name())
+                .submit(
+                    data, options -> execute(command, options), after -> redirect(after, message));
+    // Someone who has made one comment may have more.
+    return noComments ? nextTask.after(user(), reference, send) : send.get();
   }
 
   private Outcome<DocumentsView> execute(CommentCommand command, CommandOptions options) {

@@ -23,6 +23,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -47,6 +48,7 @@ public class ReleaseController extends AbstractController {
   private static final Control<Boolean> URGENT =
       Control.text("urgent").required("Select whether it is urgent").map("yes"::equals);
 
+  @Inject NextTask nextTask;
   @Inject PublicationService publications;
   @Inject EmailAvailability email;
 
@@ -215,10 +217,14 @@ public class ReleaseController extends AbstractController {
 
   private Response submit(
       FormFlow flow, FormData data, PublicationCommand command, FlashMessage message) {
-    return flow.submit(
-        data,
-        options -> publications.execute(user(), reference, command, options),
-        view -> PageResponses.redirectTo(PublicationUrls.page(view.caseView()), message));
+    return nextTask.after(
+        user(),
+        reference,
+        () ->
+            flow.submit(
+                data,
+                options -> publications.execute(user(), reference, command, options),
+                view -> PageResponses.redirectTo(PublicationUrls.page(view.caseView()), message)));
   }
 
   private PublicationView searchedView() {

@@ -16,7 +16,7 @@ import org.candour.web.common.Urls;
  * @param about the case, group or other thing that it concerns; may be empty
  */
 public record TaskLine(String name, String href, String about, DueLabel due) {
-  static TaskLine of(ListedTask task, Caller caller, Instant now) {
+  public static TaskLine of(ListedTask task, Caller caller, Instant now) {
     String wasDue =
         task.timing()
             .dueBefore()

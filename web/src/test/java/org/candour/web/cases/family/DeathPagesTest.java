@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
@@ -105,7 +106,8 @@ class DeathPagesTest {
                 + name
                 + " on 12 March 2026, which became known on 16 March 2026. An earlier notice was given on ");
     assertThat(
-            LimitedCasePage.of(fixture.seenBy(contact), List.of(), Optional.empty())
+            LimitedCasePage.of(
+                    CaseTaskList.of(fixture.seenBy(contact)), List.of(), Optional.empty())
                 .about()
                 .people())
         .filteredOn(person -> person.description().contains("Has died"))

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
+import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -72,7 +73,8 @@ class MatterPageTest {
             "matters/request.vm",
             CaseHeader.subpage(view, view.title()),
             new MatterPage.Limited(
-                matter(view), LimitedCasePage.of(view, List.of(), Optional.empty())));
+                matter(view),
+                LimitedCasePage.of(CaseTaskList.of(view), List.of(), Optional.empty())));
 
     assertThat(html)
         .contains("Invented &lt;b&gt;words")

@@ -42,7 +42,7 @@ class StoredDataFormTest {
             null,
             CasePageFixture.all().findFirst().orElseThrow().caller(),
             new ErasureScope.Meeting("board", "m1"));
-    String html = TestPageRenderer.html(form.show(STORED, entry, null));
+    String html = TestPageRenderer.html(form.show(STORED, entry));
     return Pattern.compile("name=\"items\"[^>]* value=\"([^\"]*)\"")
         .matcher(html)
         .results()

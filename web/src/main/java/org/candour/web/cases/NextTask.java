@@ -1,0 +1,74 @@
+package org.candour.web.cases;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.work.home.CaseTaskList;
+import org.candour.application.work.home.CaseTaskList.Row;
+import org.candour.application.work.home.HomeService;
+import org.candour.engine.tasks.Task;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+
+/** Leads a user who finishes a task to their next one in the same case. */
+@ApplicationScoped
+public class NextTask {
+  @Inject HomeService homeService;
+
+  /**
+   * Handles a form. If that takes a task off the user's list, its confirmation is shown on their
+   * next task instead, or on the case if they have none. A warning stays where it can be put right.
+   */
+  public Response after(TenantUser user, String reference, Supplier<Response> form) {
+    return after(user, () -> homeService.forRedirect(user, reference), form);
+  }
+
+  static Response after(
+      TenantUser user, Supplier<Optional<CaseTaskList>> tasks, Supplier<Response> form) {
+    List<Row> before = tasks.get().map(CaseTaskList::rows).orElse(List.of());
+    Response response = form.get();
+    Optional<FlashMessage> confirmation =
+        Optional.ofNullable(response.getLocation())
+            .flatMap(FlashMessage::in)
+            .filter(message -> !message.isWarning());
+    if (before.isEmpty() || confirmation.isEmpty()) {
+      return response;
+    }
+    FlashMessage message = confirmation.get();
+    // An agency that has nothing to tell may lose the case by saying so.
+    return tasks
+        .get()
+        .map(after -> hasLostOne(before, after) ? redirectToFirst(after, message) : response)
+        .orElseGet(
+            () ->
+                PageResponses.redirectTo(
+                    Urls.of("p", user.partnership().value(), "work"), message));
+  }
+
+  private static boolean hasLostOne(List<Row> before, CaseTaskList after) {
+    return before.stream().anyMatch(row -> after.rows().stream().noneMatch(row::isSameAs));
+  }
+
+  private static Response redirectToFirst(CaseTaskList tasks, FlashMessage message) {
+    CaseView view = tasks.view();
+    return tasks.rows().stream()
+        .findFirst()
+        .filter(row -> !startsAtCase(row, view))
+        .map(row -> PageResponses.redirectToTask(new TaskLinks(view).url(row), message))
+        .orElseGet(
+            () ->
+                PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()), message));
+  }
+
+  /** An agency contact reads the request before starting a return. */
+  private static boolean startsAtCase(Row row, CaseView view) {
+    return view.isLimited()
+        && row.task().filter(task -> task.kind() == Task.Kind.RETURN).isPresent();
+  }
+}

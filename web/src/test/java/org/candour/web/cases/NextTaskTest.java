@@ -1,0 +1,74 @@
+package org.candour.web.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.work.home.CaseTaskList;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.web.CasePageFixture;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("After a form")
+class NextTaskTest {
+  private static final String CASE = "/p/kent/cases/T-2026-0001";
+
+  private final CasePageFixture fixture = CasePageFixture.rapidReview();
+  private Optional<CaseTaskList> tasks = Optional.of(CaseTaskList.of(fixture.view()));
+
+  /** Returns where a form leads that leaves the user with these tasks. */
+  private URI leaving(Optional<CaseTaskList> left, FlashMessage message) {
+    return NextTask.after(
+            fixture.caller().user(),
+            () -> tasks,
+            () -> {
+              tasks = left;
+              return PageResponses.redirectTo("/own-page", message);
+            })
+        .getLocation();
+  }
+
+  private Optional<CaseTaskList> withReturnsRequested() {
+    fixture.with(
+        new AgencyEvent.AgenciesNamed("review-1", Set.of("hospitals")),
+        new ProgressEvent.StepDone(
+            "review-1", "summaries-requested", Optional.empty(), Optional.empty(), Map.of()));
+    return Optional.of(CaseTaskList.of(fixture.view()));
+  }
+
+  @Test
+  void that_finishes_a_task_the_next_one_confirms_it() {
+    URI next = leaving(withReturnsRequested(), FlashMessage.RETURNS_REQUESTED);
+
+    assertThat(next).hasPath(CASE + "/reviews/review-1/steps/decision/plan-meeting");
+    assertThat(FlashMessage.textFor(next.getQuery().replace("done=", "")))
+        .startsWith("Returns have been requested.")
+        .endsWith("Your next task in this case is below.");
+  }
+
+  @Test
+  void that_finishes_the_last_task_the_case_confirms_it() {
+    assertThat(
+            leaving(
+                Optional.of(new CaseTaskList(fixture.view(), List.of())), FlashMessage.RECORDED))
+        .hasToString(CASE + "?done=recorded");
+  }
+
+  @Test
+  void that_ends_the_users_access_home_confirms_it() {
+    assertThat(leaving(Optional.empty(), FlashMessage.RETURN_SENT)).hasPath("/p/kent/work");
+  }
+
+  @Test
+  void that_finishes_nothing_or_has_a_warning_the_user_stays() {
+    assertThat(leaving(tasks, FlashMessage.RECORDED)).hasPath("/own-page");
+    assertThat(leaving(withReturnsRequested(), FlashMessage.NOT_COUNTED)).hasPath("/own-page");
+  }
+}
