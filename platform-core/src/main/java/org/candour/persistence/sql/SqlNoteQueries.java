@@ -41,10 +41,14 @@ public record SqlNoteQueries(Sql sql) {
   }
 
   static OwnNoteRow note(ResultSet row) throws SQLException {
+    return note(row, "about");
+  }
+
+  static OwnNoteRow note(ResultSet row, String aboutColumn) throws SQLException {
     return new OwnNoteRow(
         row.getString("subject"),
         new PersonId(row.getString("person")),
-        row.getString("about"),
+        row.getString(aboutColumn),
         SqlTimestamps.read(row, "written_at").orElseThrow(),
         ByteString.of(row.getBytes("content")),
         Optional.ofNullable(row.getObject("due_on", LocalDate.class)),

@@ -47,7 +47,7 @@ class NextTaskTest {
   void that_finishes_a_task_the_next_one_confirms_it() {
     URI next = leaving(withReturnsRequested(), FlashMessage.RETURNS_REQUESTED);
 
-    assertThat(next).hasPath(CASE + "/reviews/review-1/steps/decision/plan-meeting");
+    assertThat(next).hasPath(CASE + "/returns");
     assertThat(FlashMessage.textFor(next.getQuery().replace("done=", "")))
         .startsWith("Returns have been requested.")
         .endsWith("Your next task in this case is below.");

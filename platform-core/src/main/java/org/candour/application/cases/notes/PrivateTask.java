@@ -4,7 +4,7 @@ import org.candour.application.common.store.notes.OwnTaskItem;
 
 /** A task that a user set for themselves, as shown on their work list. */
 public record PrivateTask(String caseId, String reference, PrivateNote note) {
-  static PrivateTask of(OwnTaskItem item) {
+  public static PrivateTask of(OwnTaskItem item) {
     return new PrivateTask(item.note().subject(), item.reference(), PrivateNote.of(item.note()));
   }
 }

@@ -71,24 +71,24 @@ public record CaseOverviewService(QueryRunner queries) {
 
   /** Returns the current view of a case with its journal verified, and logs the access. */
   public Optional<CaseOverview> view(TenantUser user, String reference) {
-    return queries.ofCase(
+    return queries.ofCaseWithOwnTasks(
         user,
-        ReadKind.CASE,
         reference,
-        (request, opened) -> {
-          CaseTaskList tasks = CaseTaskList.read(request, opened);
-          CaseView view = tasks.view();
-          return Optional.of(
-              new CaseOverview(
-                  tasks,
-                  isIntact(request, opened.row().id()),
-                  ReturnRequestService.outstandingRespondents(request, opened),
-                  contacts(request, opened, view),
-                  new Background(
-                      LinkedCase.of(request, view),
-                      CommissionService.withReviewers(request, opened, view),
-                      telephones(request))));
-        });
+        ownTasks ->
+            (request, opened) -> {
+              CaseTaskList tasks = CaseTaskList.read(request, opened, ownTasks);
+              CaseView view = tasks.view();
+              return Optional.of(
+                  new CaseOverview(
+                      tasks,
+                      isIntact(request, opened.row().id()),
+                      ReturnRequestService.outstandingRespondents(request, opened),
+                      contacts(request, opened, view),
+                      new Background(
+                          LinkedCase.of(request, view),
+                          CommissionService.withReviewers(request, opened, view),
+                          telephones(request))));
+            });
   }
 
   /**

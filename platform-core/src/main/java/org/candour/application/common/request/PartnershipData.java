@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.PersonalValueEraser;
+import org.candour.application.common.store.CaseRepository;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
@@ -285,6 +286,13 @@ public final class PartnershipData {
                 Stream.of(partnershipId.value().toUpperCase(Locale.ROOT)))
             .distinct()
             .toList());
+  }
+
+  /** Like {@link #caseOf}, with the open tasks that a person has set for themselves in it. */
+  public Optional<CaseRepository.WithOwnTasks> caseWithOwnTasks(String reference, PersonId person) {
+    return tx.cases()
+        .withOwnTasks(partnershipId, reference, person)
+        .or(() -> tx.cases().withOwnTasks(partnershipId, normaliseReference(reference), person));
   }
 
   /** Returns the prefix of new case references. */

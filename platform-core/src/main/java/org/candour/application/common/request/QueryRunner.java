@@ -11,6 +11,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.PersonAccounts;
@@ -139,6 +140,30 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
         reference,
         wanted,
         (request, row, shown) -> request.accessLog().logAccess(request.caller(), kind, row.id()));
+  }
+
+  /** Like {@link #ofCase}, for a query that needs the user's own tasks in the case. */
+  public <T> Optional<T> ofCaseWithOwnTasks(
+      TenantUser user, String reference, Function<List<OwnTaskItem>, CaseQuery<T>> wanted) {
+    AccessLogger<T> recording =
+        (request, row, shown) ->
+            request.accessLog().logAccess(request.caller(), ReadKind.CASE, row.id());
+    return find(
+        user,
+        ReadKind.CASE,
+        Optional.of(reference),
+        request ->
+            request
+                .data()
+                .caseWithOwnTasks(reference, request.person())
+                .flatMap(
+                    found ->
+                        queryAndLog(
+                            request,
+                            found.row(),
+                            ReadKind.CASE,
+                            wanted.apply(found.ownTasks()),
+                            recording)));
   }
 
   /** Runs a query on a case with custom access logging. */

@@ -14,6 +14,7 @@ import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.HomeListRepository.HomeList;
+import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.engine.assessment.AgencyReturn;
@@ -50,7 +51,8 @@ public record CaseTaskList(CaseView view, List<Row> rows) {
   }
 
   /** Returns all the rows. A reader who has yet to make their declarations has none. */
-  public static CaseTaskList read(RequestContext request, RequestContext.OpenedCase opened) {
+  public static CaseTaskList read(
+      RequestContext request, RequestContext.OpenedCase opened, List<OwnTaskItem> ownTasks) {
     CaseView view = CaseService.currentView(request, opened);
     if (!view.toDeclare().isEmpty()) {
       return new CaseTaskList(view, List.of());
@@ -61,7 +63,7 @@ public record CaseTaskList(CaseView view, List<Row> rows) {
             mayAwaitApproval(opened, view) ? ReturnService.pendingApprovals(request) : List.of());
     Stream<ListedTask> others =
         Stream.of(
-                OwnWork.personalIn(request, opened).stream().map(returns::list),
+                OwnWork.personalIn(request, opened, ownTasks).stream().map(returns::list),
                 returns.additional(),
                 IncomingTasks.inCases(request, incomingLists(opened, view)))
             .flatMap(Function.identity());

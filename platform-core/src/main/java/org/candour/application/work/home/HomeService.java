@@ -108,20 +108,26 @@ public record HomeService(QueryRunner queries) {
 
   /** Returns the user's tasks in a case, and logs the access. */
   public Optional<CaseTaskList> inCase(TenantUser user, String reference) {
-    return queries.ofCase(
+    return queries.ofCaseWithOwnTasks(
         user,
-        ReadKind.CASE,
         reference,
-        (request, opened) -> Optional.of(CaseTaskList.read(request, opened)));
+        ownTasks -> (request, opened) -> Optional.of(CaseTaskList.read(request, opened, ownTasks)));
   }
 
-  /** The same for choosing where to send the user. It logs nothing, so do not show any of it. */
+  /** The same for choosing where to send the user. It logs no access, so do not show any of it. */
   public Optional<CaseTaskList> forRedirect(TenantUser user, String reference) {
-    return queries
-        .read(
-            user,
-            request -> request.open(reference).map(opened -> CaseTaskList.read(request, opened)))
-        .flatMap(tasks -> tasks);
+    return queries.find(
+        user,
+        ReadKind.CASE,
+        request ->
+            request
+                .data()
+                .caseWithOwnTasks(reference, request.person())
+                .flatMap(
+                    found ->
+                        request
+                            .open(found.row())
+                            .map(opened -> CaseTaskList.read(request, opened, found.ownTasks()))));
   }
 
   /** Returns whether the user has a return to send in any case. */

@@ -9,6 +9,7 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.domain.time.LondonTime;
 
@@ -32,8 +33,8 @@ public final class OwnWork {
 
   /** Returns the caller's actions and their own reminders in a case that they have opened. */
   public static List<ListRows.WorkRow> personalIn(
-      RequestContext request, RequestContext.OpenedCase opened) {
-    return WorkListPageBuilder.personalIn(request, opened);
+      RequestContext request, RequestContext.OpenedCase opened, List<OwnTaskItem> ownTasks) {
+    return WorkListPageBuilder.personalIn(request, opened, ownTasks);
   }
 
   /** Returns the first rows, with a total that is capped at {@link TaskRepository#COUNT_CAP}. */

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.notes.NoteService;
-import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.cases.notes.PrivateTask;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListRows.Task;
@@ -19,6 +18,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.domain.criteria.CaseSubject;
@@ -88,7 +88,8 @@ record WorkListPageBuilder(
             .toList());
   }
 
-  static List<WorkRow> personalIn(RequestContext request, RequestContext.OpenedCase opened) {
+  static List<WorkRow> personalIn(
+      RequestContext request, RequestContext.OpenedCase opened, List<OwnTaskItem> ownTasks) {
     CaseRow inCase = opened.row();
     return Stream.concat(
             new AssignedActionQuery(request)
@@ -100,15 +101,7 @@ record WorkListPageBuilder(
                                 action.getValue().what(),
                                 inCase.about(),
                                 request)),
-            NoteService.list(request, opened).stream()
-                .flatMap(List::stream)
-                .filter(PrivateNote::isOpen)
-                .map(
-                    note ->
-                        row(
-                            new PrivateTask(inCase.id(), inCase.reference(), note),
-                            inCase.about(),
-                            request)))
+            ownTasks.stream().map(task -> row(PrivateTask.of(task), inCase.about(), request)))
         .toList();
   }
 
