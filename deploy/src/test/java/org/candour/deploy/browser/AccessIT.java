@@ -74,7 +74,7 @@ class AccessIT extends BrowserTest {
     assertAccessible(page);
     screenshot(page, "agencies-and-contacts");
     v.press("Request returns");
-    v.assertShows("1 agency");
+    v.assertShows("Returns requested");
     page.navigate("/kept");
     assertFalse(page.content().contains(reference(aCase)), "a sent request leaves no draft");
     page.navigate(aCase + "/access");
@@ -180,6 +180,8 @@ class AccessIT extends BrowserTest {
     screenshot(page, "requests");
     v.date("until-karen-shaw", TestClock.today());
     v.press("Give access");
+    v.assertShows("Access to this case has been updated");
+    page.navigate(aCase + "/access");
     v.assertShows("Access granted until");
     v.signInAs("Karen Shaw");
     assertEquals(200, page.navigate(aCase).status());

@@ -225,7 +225,7 @@ public record BrowserUser(Page page, String partnership) {
       page.locator("input[name='agencies'][value='" + agency + "']").check(FORCED);
     }
     press("Request returns");
-    assertShows("Returns requested from ");
+    assertShows("Returns requested");
   }
 
   /** Answers for the user's own agency on a step that each involved agency must answer. */
@@ -269,7 +269,15 @@ public record BrowserUser(Page page, String partnership) {
       press("Book the meeting");
     }
     assertShows("The case is on the agenda");
-    return page.url().replaceAll("\\?.*", "");
+    return opensLatestMeeting(aCase);
+  }
+
+  /** Opens the case's item at its latest meeting, and returns the meeting's URL. */
+  public String opensLatestMeeting(String aCase) {
+    page.navigate(aCase + "/meetings");
+    page.locator("main a[href*='/items/']").first().click();
+    page.waitForURL("**/items/*");
+    return page.url().replaceAll("/items/.*", "");
   }
 
   public void arrive(String meeting, String... people) {

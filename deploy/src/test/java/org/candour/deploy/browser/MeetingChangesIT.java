@@ -61,11 +61,11 @@ class MeetingChangesIT extends BrowserTest {
 
     starts(v, today.plusDays(1), "10:00", "Book the meeting");
     v.assertShows("The case is on the agenda");
+    String meeting = v.opensLatestMeeting(aCase);
     v.assertShows("The decision can be recorded once the meeting has started");
     v.assertShows("Attendance is recorded on the day of the meeting");
     assertAccessible(page);
     screenshot(page, "meeting-ahead");
-    String meeting = page.url().replaceAll("\\?.*", "");
 
     page.navigate(meeting + "/move");
     assertAccessible(page);

@@ -72,6 +72,7 @@ class ReferralToDecisionIT extends BrowserTest {
     v.answersTheRest();
     v.press("Record");
     v.assertShows("Your changes have been recorded");
+    page.navigate(aCase);
     v.assertShows("Prepare the rapid review report");
     page.navigate(aCase + "/steps");
     v.assertShows("Send the report to the national Panel");

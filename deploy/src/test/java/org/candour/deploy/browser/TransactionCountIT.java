@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts transactions. {@code CachedRequestsTest} in the core counts the assessments. */
-@DisplayName("To record a step and show the case again")
+@DisplayName("To record a step and show the next task")
 @Tag("long")
 class TransactionCountIT extends BrowserTest {
 
-  private static final int MOST = 6;
+  private static final int MOST = 10;
 
   /** Tries several times, because background work sometimes adds transactions. */
   @Test
-  void takes_at_most_six_transactions() {
+  void takes_at_most_ten_transactions() {
     BrowserUser v = new BrowserUser(page(), "stockport");
     List<Long> counted = new ArrayList<>();
     do {

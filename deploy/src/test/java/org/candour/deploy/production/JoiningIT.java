@@ -58,7 +58,7 @@ class JoiningIT extends AbstractKeycloakTest {
     ann.answer("organisation-1-contact-address", address);
     ann.date("due", LondonTime.dayOf(Instant.now()).plusDays(7));
     ann.press("Request returns");
-    ann.assertShows("Returns requested from ");
+    ann.assertShows("Returns requested");
     return aCase;
   }
 

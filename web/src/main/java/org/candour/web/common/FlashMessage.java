@@ -213,7 +213,7 @@ public enum FlashMessage {
       "No reminders were sent because email is not set up. Contact the action owners yourself."),
   NOT_SENT_AGAIN("The email is queued, but cannot be sent because email is not set up."),
   NOTHING_TO_CHASE("That return is no longer outstanding, so no reminder was sent."),
-  RETURNS_REQUESTED("Returns have been requested. Each agency’s contact will be emailed."),
+  RETURNS_REQUESTED("Returns requested. Each agency’s contact will be emailed."),
   REQUEST_REPEATED("You had already sent this form. Nothing was sent twice."),
   SENT_AGAIN("The email will be sent again."),
   TOLD_AGAIN("The update will be sent to the integration again shortly."),

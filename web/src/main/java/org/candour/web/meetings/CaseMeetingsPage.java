@@ -20,7 +20,8 @@ import org.candour.web.cases.MeetingBooking;
 public record CaseMeetingsPage(
     CaseHeader head, List<MeetingBooking> bookings, List<Meeting> meetings) {
   /** A meeting, with the state of its papers while it is still to come. */
-  public record Meeting(String body, String when, String href, boolean over, PapersPanel papers) {}
+  public record Meeting(
+      String body, String when, String href, String packUrl, boolean over, PapersPanel papers) {}
 
   static CaseMeetingsPage of(CaseView view, Function<CaseView.MeetingLink, PackStatus> packs) {
     return new CaseMeetingsPage(
@@ -49,6 +50,7 @@ public record CaseMeetingsPage(
         link.bodyName(),
         link.startsAt().displayText(link.closed()),
         MeetingPage.itemAddress(view.caller(), link),
+        href + "/packs",
         isOver(view, link),
         PapersPanel.of(pack, view.caller(), href));
   }

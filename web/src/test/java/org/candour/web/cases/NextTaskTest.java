@@ -49,7 +49,7 @@ class NextTaskTest {
 
     assertThat(next).hasPath(CASE + "/returns");
     assertThat(FlashMessage.textFor(next.getQuery().replace("done=", "")))
-        .startsWith("Returns have been requested.")
+        .startsWith("Returns requested.")
         .endsWith("Your next task in this case is below.");
   }
 

@@ -10,6 +10,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -62,15 +63,17 @@ public class ScrutinyNotesController extends AbstractController {
     String here = CaseHeader.url(view.caller(), reference) + "/scrutiny";
     if (ChallengeAnswerForm.isSent(data)) {
       String next = DeclarationLinks.returnPath(view.caller(), data.text("next")).orElse(here);
-      return nextTask.after(
-          user(),
-          reference,
+      Supplier<Response> answer =
           () ->
               new ChallengeAnswerForm(caseService, user(), reference)
                   .submit(
                       flow,
                       data,
-                      answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED)));
+                      answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED));
+      // A challenge that is answered beside another form leads back to that form.
+      return next.equals(CaseHeader.url(view.caller(), reference))
+          ? nextTask.after(user(), reference, answer)
+          : answer.get();
     }
     Map<String, ChallengeSubject> subjects =
         new ChallengeSubjects(view.assessment())
