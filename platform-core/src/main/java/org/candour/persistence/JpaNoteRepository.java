@@ -3,6 +3,7 @@ package org.candour.persistence;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.notes.OwnNoteRow;
@@ -48,6 +49,12 @@ record JpaNoteRepository(JpaRowAccess rows, SqlNoteQueries queries) implements N
   @Override
   public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int maximum) {
     return queries.tasks(partnership, scope, maximum);
+  }
+
+  @Override
+  public Optional<CaseWithTasks> withCase(
+      PartnershipId partnership, String reference, PersonId person) {
+    return queries.withCase(partnership, reference, person);
   }
 
   @Override

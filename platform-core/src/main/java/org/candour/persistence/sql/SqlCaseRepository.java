@@ -18,10 +18,8 @@ import org.candour.application.common.store.CaseRepository;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PageOfCases;
-import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.AsciiKeys;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
@@ -234,35 +232,6 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             + " order by c.id",
         SqlCaseRepository::row,
         List.of(partnership.value(), partnership.value(), body, meeting));
-  }
-
-  @Override
-  public Optional<WithOwnTasks> withOwnTasks(
-      PartnershipId partnership, String reference, PersonId person) {
-    if (!AsciiKeys.allValid(reference)) {
-      return Optional.empty();
-    }
-    List<WithOwnTasks> rows =
-        sql.query(
-            "select c.*, n.subject, n.person, n.about as note_about, n.written_at, n.content, n.due_on, n.done"
-                + " from review_case c left join own_note n on n.partnership = c.partnership and n.subject = c.id"
-                + " and n.person = ? and n.due_on is not null and n.done = 0 where c.partnership = ? and c.reference = ?",
-            found ->
-                new WithOwnTasks(
-                    row(found),
-                    found.getString("person") == null
-                        ? List.of()
-                        : List.of(
-                            new OwnTaskItem(
-                                found.getString("reference"),
-                                SqlNoteQueries.note(found, "note_about")))),
-            List.of(person.value(), partnership.value(), reference));
-    return rows.stream()
-        .findFirst()
-        .map(
-            first ->
-                new WithOwnTasks(
-                    first.row(), rows.stream().flatMap(each -> each.ownTasks().stream()).toList()));
   }
 
   private Optional<CaseRow> findByColumn(PartnershipId partnership, String column, String key) {

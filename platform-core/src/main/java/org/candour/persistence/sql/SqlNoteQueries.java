@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.notes.NoteRepository.CaseWithTasks;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.AsciiKeys;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
@@ -29,6 +31,33 @@ public record SqlNoteQueries(Sql sql) {
             + " order by n.due_on, n.subject, n.about limit ?",
         row -> new OwnTaskItem(row.getString("reference"), note(row)),
         values);
+  }
+
+  public Optional<CaseWithTasks> withCase(
+      PartnershipId partnership, String reference, PersonId person) {
+    if (!AsciiKeys.allValid(reference)) {
+      return Optional.empty();
+    }
+    List<CaseWithTasks> rows =
+        sql.query(
+            "select c.*, n.subject, n.person, n.about as note_about, n.written_at, n.content, n.due_on, n.done"
+                + " from review_case c left join own_note n on n.partnership = c.partnership and n.subject = c.id"
+                + " and n.person = ? and n.due_on is not null and n.done = 0 where c.partnership = ? and c.reference = ?",
+            found ->
+                new CaseWithTasks(
+                    SqlCaseRepository.row(found),
+                    found.getString("person") == null
+                        ? List.of()
+                        : List.of(
+                            new OwnTaskItem(
+                                found.getString("reference"), note(found, "note_about")))),
+            List.of(person.value(), partnership.value(), reference));
+    return rows.stream()
+        .findFirst()
+        .map(
+            first ->
+                new CaseWithTasks(
+                    first.row(), rows.stream().flatMap(each -> each.ownTasks().stream()).toList()));
   }
 
   public int deleteForLeavers(PartnershipId partnership, LocalDate day) {

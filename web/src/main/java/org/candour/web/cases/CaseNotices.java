@@ -83,7 +83,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     }
     int requests = view.accessManagement().waiting();
     // The business unit has a task for each request.
-    if (requests > 0 && !view.caller().inBusinessUnit()) {
+    if (requests > 0 && !view.caller().canManageCases()) {
       notices.add(
           Link.to(
               Plural.count(requests, "person has", "people have") + " requested access",

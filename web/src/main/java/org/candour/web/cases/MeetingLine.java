@@ -6,7 +6,6 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.web.meetings.MeetingPage;
 
 /**
  * A meeting that has a case on its agenda.
@@ -42,8 +41,8 @@ public record MeetingLine(
                 new MeetingLine(
                     m.bodyName(),
                     m.startsAt().displayText(m.closed()),
-                    MeetingPage.itemAddress(view.caller(), m),
-                    MeetingPage.address(view.caller(), m.body(), m.meeting()) + "/packs",
+                    MeetingUrls.item(view, m),
+                    MeetingUrls.pack(view, m),
                     m.startsAt().start(),
                     m.startsAt().last()))
         .distinct()

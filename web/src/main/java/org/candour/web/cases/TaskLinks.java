@@ -16,8 +16,6 @@ import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.Urls;
-import org.candour.web.meetings.MeetingPage;
-import org.candour.web.meetings.MeetingTaskLinks;
 
 /** Finds the page where a task is done. */
 public record TaskLinks(CaseView view) {
@@ -71,7 +69,7 @@ public record TaskLinks(CaseView view) {
               .review(task.review())
               .flatMap(review -> review.step(PackTask.decisionOf(task)))
               .flatMap(decision -> meeting(task.review(), decision))
-              .map(link -> MeetingTaskLinks.packUrl(view, link))
+              .map(link -> MeetingUrls.pack(view, link))
               .orElse(base + "/meetings");
       case APPOINT_MEMBERS -> Urls.of("p", view.caller().user().partnership().value(), "people");
       case CHECK_DELIVERY -> form(task, "do");
@@ -152,7 +150,7 @@ public record TaskLinks(CaseView view) {
 
   /** Returns the page of the agenda item at which a body has yet to take a step. */
   Optional<String> meetingUrl(String review, StepStatus status) {
-    return meeting(review, status).map(link -> MeetingPage.itemAddress(view.caller(), link));
+    return meeting(review, status).map(link -> MeetingUrls.item(view, link));
   }
 
   private Optional<CaseView.MeetingLink> meeting(String review, StepStatus status) {

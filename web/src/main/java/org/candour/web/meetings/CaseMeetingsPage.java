@@ -10,6 +10,7 @@ import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.MeetingBooking;
+import org.candour.web.cases.MeetingUrls;
 
 /**
  * View model of a case's Meetings tab.
@@ -49,8 +50,8 @@ public record CaseMeetingsPage(
     return new Meeting(
         link.bodyName(),
         link.startsAt().displayText(link.closed()),
-        MeetingPage.itemAddress(view.caller(), link),
-        href + "/packs",
+        MeetingUrls.item(view, link),
+        MeetingUrls.pack(view, link),
         isOver(view, link),
         PapersPanel.of(pack, view.caller(), href));
   }

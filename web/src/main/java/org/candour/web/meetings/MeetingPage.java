@@ -3,7 +3,6 @@ package org.candour.web.meetings;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
 import org.candour.web.common.Link;
@@ -27,13 +26,6 @@ public final class MeetingPage {
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {
     return Urls.of("p", caller.user().partnership().value(), "meetings", body, meeting);
-  }
-
-  /**
-   * Returns the URL of a meeting with a case's own item open, rather than the next on the agenda.
-   */
-  public static String itemAddress(Caller caller, CaseView.MeetingLink link) {
-    return address(caller, link.body(), link.meeting()) + Urls.of("items", link.item());
   }
 
   /** Redirects from a URL whose page is now part of another. The query can restore a form. */

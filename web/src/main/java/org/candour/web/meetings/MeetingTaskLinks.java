@@ -8,6 +8,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.MeetingBooking;
+import org.candour.web.cases.MeetingUrls;
 import org.candour.web.common.Urls;
 
 /** Leads from a task that is completed by preparing a meeting to the page where that is done. */
@@ -53,15 +54,8 @@ public final class MeetingTaskLinks {
         ? latest.map(
             link -> MeetingPage.address(view.caller(), link.body(), link.meeting()) + "/minutes")
         : latest
-            .map(link -> packUrl(view, link))
+            .map(link -> MeetingUrls.pack(view, link))
             .or(() -> bookingUrl(view, review, task.decision()));
-  }
-
-  /** Returns the page that sends a meeting's pack. It names the case to which the user returns. */
-  public static String packUrl(CaseView view, CaseView.MeetingLink link) {
-    return MeetingPage.address(view.caller(), link.body(), link.meeting())
-        + "/packs?case="
-        + Urls.encode(view.reference());
   }
 
   private static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.PersonalValueEraser;
-import org.candour.application.common.store.CaseRepository;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
+import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.CoverPeriod;
@@ -289,10 +289,12 @@ public final class PartnershipData {
   }
 
   /** Like {@link #caseOf}, with the open tasks that a person has set for themselves in it. */
-  public Optional<CaseRepository.WithOwnTasks> caseWithOwnTasks(String reference, PersonId person) {
-    return tx.cases()
-        .withOwnTasks(partnershipId, reference, person)
-        .or(() -> tx.cases().withOwnTasks(partnershipId, normaliseReference(reference), person));
+  public Optional<NoteRepository.CaseWithTasks> caseWithOwnTasks(
+      String reference, PersonId person) {
+    NoteRepository notes = tx.repository(NoteRepository.class);
+    return notes
+        .withCase(partnershipId, reference, person)
+        .or(() -> notes.withCase(partnershipId, normaliseReference(reference), person));
   }
 
   /** Returns the prefix of new case references. */

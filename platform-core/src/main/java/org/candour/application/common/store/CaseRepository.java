@@ -5,10 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 
 /** The case list, a projection of the case journals. */
 public interface CaseRepository {
@@ -27,12 +25,6 @@ public interface CaseRepository {
   List<CaseRow> byIds(PartnershipId partnership, Collection<String> ids);
 
   Optional<CaseRow> byReference(PartnershipId partnership, String reference);
-
-  /** A case with the open tasks that one person has set for themselves in it. */
-  record WithOwnTasks(CaseRow row, List<OwnTaskItem> ownTasks) {}
-
-  /** Finds a case and a person's own tasks in one statement, which every visit to a case runs. */
-  Optional<WithOwnTasks> withOwnTasks(PartnershipId partnership, String reference, PersonId person);
 
   /** Whether the partnership has any case that is not a matter. */
   boolean any(PartnershipId partnership);

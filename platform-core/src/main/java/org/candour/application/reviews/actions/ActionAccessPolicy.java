@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.application.common.projection.ActionProjector;
 import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
@@ -53,6 +54,19 @@ public record ActionAccessPolicy(RequestContext request) {
   public Optional<VisibleActions> visibleIn(CaseRow row) {
     LoadedCase loaded = request.data().cases().load(row, request.now());
     return visibleIn(row, loaded.caseFile(), loaded.assessment());
+  }
+
+  Optional<VisibleActions> visibleIn(RequestContext.OpenedCase opened) {
+    return visibleIn(opened.row(), opened.caseFile(), opened.assessment());
+  }
+
+  /** Returns the list rows of all a case's actions, which hold no text, whether visible or not. */
+  List<ActionItem> unfilteredIn(RequestContext.OpenedCase opened) {
+    ActionAccessScope scope = scope();
+    return new ActionProjector(opened.caseFile(), opened.assessment())
+        .rows(opened.row().id()).stream()
+            .map(row -> new ActionItem(opened.row().reference(), row, scope.isAssigned(row)))
+            .toList();
   }
 
   Optional<VisibleActions> visibleIn(CaseRow row, CaseFile caseFile, Assessment assessment) {

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.application.common.projection.ActionProjector;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.actions.ActionRepository;
-import org.candour.application.common.store.actions.ActionRow;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -60,14 +58,13 @@ public final class AssignedActionQuery {
   public Map<ActionItem, Summary> in(RequestContext.OpenedCase opened) {
     Map<ActionItem, Summary> summaries = new LinkedHashMap<>();
     ActionAccessPolicy policy = new ActionAccessPolicy(request);
-    for (ActionRow row :
-        new ActionProjector(opened.caseFile(), opened.assessment()).rows(opened.row().id())) {
-      ActionItem item = new ActionItem(opened.row().reference(), row, actions.isAssigned(row));
+    for (ActionItem item : policy.unfilteredIn(opened)) {
       if (isAssigned(item) || awaitsCaller(item)) {
         policy
-            .visibleIn(opened.row(), opened.caseFile(), opened.assessment())
+            .visibleIn(opened)
             .flatMap(
-                seen -> seen.plan().action(row.action()).map(action -> summarise(seen, action)))
+                seen ->
+                    seen.plan().action(item.row().action()).map(action -> summarise(seen, action)))
             .ifPresent(summary -> summaries.put(item, summary));
       }
     }

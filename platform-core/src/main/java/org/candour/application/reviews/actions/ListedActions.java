@@ -66,10 +66,6 @@ final class ListedActions {
         || !matching(ActionFilter.all().in(state -> state.isOpen() || state.waits())).isEmpty();
   }
 
-  boolean isAssigned(ActionRow action) {
-    return scope.isAssigned(action);
-  }
-
   private ActionRepository repository() {
     return request.tx().repository(ActionRepository.class);
   }

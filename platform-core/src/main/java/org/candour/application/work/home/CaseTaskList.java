@@ -38,10 +38,11 @@ public record CaseTaskList(CaseView view, List<Row> rows) {
   public record Row(ListedTask listed, Optional<Task> task) {
     /** Whether the other row is this work, though its date or wording may have moved on. */
     public boolean isSameAs(Row other) {
-      return task.isPresent() && other.task.isPresent()
-          ? task.get().isSameWorkAs(other.task.get())
-              && task.get().code().equals(other.task.get().code())
-          : listed.path().equals(other.listed.path()) && listed.name().equals(other.listed.name());
+      if (task.isPresent() && other.task.isPresent()) {
+        return task.get().isSameWorkAs(other.task.get())
+            && task.get().code().equals(other.task.get().code());
+      }
+      return listed.path().equals(other.listed.path()) && listed.name().equals(other.listed.name());
     }
   }
 

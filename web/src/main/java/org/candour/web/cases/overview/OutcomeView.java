@@ -15,8 +15,8 @@ import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.reports.SendingRule;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.cases.HistoryItem;
+import org.candour.web.cases.MeetingUrls;
 import org.candour.web.common.Link;
-import org.candour.web.meetings.MeetingPage;
 import org.candour.web.reviews.reports.ReportSummary;
 
 /**
@@ -113,10 +113,6 @@ public record OutcomeView(String decision, String outcome, List<String> details,
                             link.meeting().equals(sitting.meeting())
                                 && link.step().equals(decision.step().id()))
                     .findFirst())
-        .map(
-            link ->
-                Link.to(
-                    "See the meeting and its minutes",
-                    MeetingPage.itemAddress(view.caller(), link)));
+        .map(link -> Link.to("See the meeting and its minutes", MeetingUrls.item(view, link)));
   }
 }

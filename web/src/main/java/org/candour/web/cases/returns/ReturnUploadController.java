@@ -23,7 +23,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -44,7 +43,6 @@ public class ReturnUploadController extends AbstractUploadController {
 
   private static final String FILE = "file";
 
-  @Inject NextTask nextTask;
   @Inject ReturnRequestService requests;
 
   @GET

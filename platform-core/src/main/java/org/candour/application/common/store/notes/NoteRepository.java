@@ -2,7 +2,9 @@ package org.candour.application.common.store.notes;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
@@ -19,6 +21,12 @@ public interface NoteRepository {
    * soonest first.
    */
   List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int limit);
+
+  /** A case with the open tasks that one person has set for themselves in it. */
+  record CaseWithTasks(CaseRow row, List<OwnTaskItem> ownTasks) {}
+
+  /** Finds a case and a person's tasks in one statement, since every visit to a case needs both. */
+  Optional<CaseWithTasks> withCase(PartnershipId partnership, String reference, PersonId person);
 
   /**
    * Deletes the notes of people who have no role on or after this day, and returns the number
