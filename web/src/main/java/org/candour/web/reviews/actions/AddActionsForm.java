@@ -27,7 +27,7 @@ import org.candour.web.common.form.FormPage;
 final class AddActionsForm {
   static final Control<String> RECOMMENDATION = Control.text("recommendation");
 
-  /** The source review, optionally followed by a slash and the step. */
+  /** The review that the actions belong to. */
   private static final Control<String> FROM = Control.text("from");
 
   private static final Control<String> RECOMMENDS = Control.narrative("recommends", "The reason");
@@ -104,11 +104,9 @@ final class AddActionsForm {
   }
 
   static ActionCommand.AgreeActions command(FormData data) {
-    String from = FROM.find(data).orElse("");
-    int slash = from.indexOf('/');
     return new ActionCommand.AgreeActions(
-        slash < 0 ? from : from.substring(0, slash),
-        slash < 0 ? Optional.empty() : Optional.of(from.substring(slash + 1)),
+        FROM.find(data).orElse(""),
+        Optional.empty(),
         RECOMMENDATION.find(data),
         RECOMMENDS.find(data),
         filledSlots(data).stream().map(slot -> slot.action(data)).toList(),
@@ -160,7 +158,7 @@ final class AddActionsForm {
           case ActionPlanEvent.ActionAgreed.MEASURE -> unmeasured.measure().name();
           case ActionPlanEvent.ActionAgreed.TYPE -> first.type().name();
           case ActionPlanEvent.Recommended.HOW -> HOW.name();
-          case "review", "step" -> FROM.name();
+          case "review" -> FROM.name();
           case "recommendation", "why", "happened" -> field;
           default -> first.description().name();
         };

@@ -1,7 +1,6 @@
 package org.candour.web.reviews.actions;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
@@ -11,13 +10,12 @@ import org.candour.domain.pathway.PlanRules;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.web.cases.CaseHeader;
 
 /**
  * View model of the page that adds recommendations and actions.
  *
- * @param sources each review and its completed steps
+ * @param reviews the case's reviews, newest first
  * @param recommendations the existing recommendations
  * @param actions the action slots
  */
@@ -25,7 +23,7 @@ public record AddActionsPage(
     String caseTitle,
     String action,
     String back,
-    List<Option> sources,
+    List<Option> reviews,
     List<Option> recommendations,
     boolean asksHow,
     boolean needsMeasure,
@@ -50,7 +48,7 @@ public record AddActionsPage(
         CaseHeader.name(view),
         back + "/add",
         back,
-        sourcesOf(reviews),
+        newestFirst(reviews),
         view.assessment().plan().recommendations().stream().map(AddActionsPage::option).toList(),
         reviews.stream().anyMatch(review -> PlanRules.mustSayHow(review.type())),
         reviews.stream().anyMatch(review -> ActionValidator.needsMeasures(review.type())),
@@ -83,24 +81,9 @@ public record AddActionsPage(
     return new Option(id, ActionView.number(id) + ". " + excerpt);
   }
 
-  /**
-   * Lists the sources, newest review first: the review itself, then each of its completed steps.
-   */
-  private static List<Option> sourcesOf(List<ReviewStatus> reviews) {
-    List<ReviewStatus> newestFirst = new ArrayList<>(reviews);
-    Collections.reverse(newestFirst);
-    List<Option> sources = new ArrayList<>();
-    for (ReviewStatus review : newestFirst) {
-      String name = review.type().name();
-      sources.add(new Option(review.review(), name));
-      for (StepStatus step : review.steps()) {
-        if (step.isDone()) {
-          sources.add(
-              new Option(
-                  review.review() + "/" + step.step().id(), name + ": " + step.step().name()));
-        }
-      }
-    }
-    return sources;
+  private static List<Option> newestFirst(List<ReviewStatus> reviews) {
+    List<Option> options = new ArrayList<>();
+    reviews.forEach(review -> options.add(0, new Option(review.review(), review.type().name())));
+    return options;
   }
 }

@@ -271,7 +271,7 @@ class ActionPagesTest {
     FormData formData =
         formData(
             "from",
-            "review-1/report",
+            "review-1",
             "recommends",
             "Tell each other.",
             "what-1",
@@ -287,7 +287,7 @@ class ActionPagesTest {
             "what-2",
             "Write it down.");
     ActionCommand.AgreeActions command = AddActionsForm.command(formData.with("what-2", ""));
-    assertEquals(Optional.of("report"), command.step());
+    assertEquals("review-1", command.review());
     assertEquals("police", command.actions().get(0).agency());
     assertEquals("mo", command.actions().get(0).person().orElseThrow().value());
     CaseView view = planned(false);
@@ -301,6 +301,7 @@ class ActionPagesTest {
             .map(error -> error.group(1))
             .toList());
     assertTrue(html.contains("Select an owner"), html);
+    assertTrue(html.contains("type=\"hidden\" name=\"from\""), html);
     assertTrue(html.contains("Write it down.</textarea>"), html);
   }
 
