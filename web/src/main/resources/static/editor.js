@@ -1,5 +1,4 @@
-// The section editor's pasting, formatting buttons and preview. Pasted HTML never enters the page: the service reads it.
-const PAUSE = 600
+// The section editor's pasting and formatting buttons. Pasted HTML never enters the page: the service reads it.
 const TIMEOUT = 15000
 const MARKER = /^( *)(?:#{1,6}|[-*+]|\d{1,9}[.)]) +/
 const TABLE = '| Heading 1 | Heading 2 |\n| --- | --- |\n|  |  |\n|  |  |'
@@ -9,13 +8,14 @@ const SIGNED_OUT = 'You have signed out. Sign in again in another tab, then try 
 const OFFLINE = 'We cannot reach the service. Try again.'
 
 const form = document.querySelector('.cd-editor')
-const text = form.querySelector('textarea[name=text]')
-const [toolbar, preview] = document.getElementById('editor-tools').content.cloneNode(true).children
+const [toolbar] = document.getElementById('editor-tools').content.cloneNode(true).children
+const FORMATTED = 'textarea[name=text], textarea[name^=report-answer-]'
+let text = form.querySelector(FORMATTED)
 
 const paragraph = textContent => Object.assign(document.createElement('p'), { textContent })
 
 const read = async fields => {
-  const failure = reason => ({ converted: '', remarks: [paragraph(reason)], passages: [] })
+  const failure = reason => ({ converted: '', remarks: [paragraph(reason)] })
   try {
     const response = await fetch('/report-text', {
       method: 'POST',
@@ -26,7 +26,7 @@ const read = async fields => {
     if (!response.ok) return failure(response.status === 413 ? TOO_LARGE : OFFLINE)
     const page = new DOMParser().parseFromString(await response.text(), 'text/html')
     const part = id => page.getElementById(id)
-    return { converted: part('converted').textContent, remarks: [...part('remarks').children], passages: [...part('passages').children] }
+    return { converted: part('converted').textContent, remarks: [...part('remarks').children] }
   } catch {
     return failure(OFFLINE)
   }
@@ -63,14 +63,13 @@ const paste = async (box, html, status) => {
     else if (key.length === 1 && !ctrlKey && !metaKey) typed += key
   }
   box.addEventListener('keydown', hold)
-  const { converted, remarks } = await read({ html: html.replace(/(src=["']?)data:[^"'\s>]+/g, '$1data:'), plain: box !== text })
+  const { converted, remarks } = await read({ html: html.replace(/(src=["']?)data:[^"'\s>]+/g, '$1data:'), plain: !box.matches(FORMATTED) })
   box.removeEventListener('keydown', hold)
   box.readOnly = false
   box.setSelectionRange(selectionStart, selectionEnd)
   if (converted.includes('\n') || MARKER.test(converted)) {
     // Words typed next must not join a table's last row.
     insertBlock(box, converted.endsWith('|') ? `${converted}\n\n` : converted)
-    if (box === text) preview.open = true
   } else if (converted) {
     insert(box, converted)
   }
@@ -143,26 +142,24 @@ const continueList = event => {
   insert(text, words ? `\n${indent}${number ? `${Number(number) + 1}${stop}` : '-'} ` : '\n')
 }
 
-const refresh = async () => {
-  if (!preview.open) return
-  const typed = text.value
-  const { remarks, passages } = await read({ text: typed })
-  if (text.value === typed) preview.lastElementChild.replaceChildren(...remarks, ...passages)
+toolbar.addEventListener('click', ({ target }) => {
+  if (target.dataset.tool && !text.readOnly) tools[target.dataset.tool]()
+})
+
+text?.before(toolbar)
+for (const box of form.querySelectorAll(FORMATTED)) {
+  box.addEventListener('keydown', continueList)
+  box.addEventListener('focus', () => {
+    if (box !== text) box.before(toolbar)
+    text = box
+  })
 }
 
-if (text) {
-  text.before(toolbar)
-  text.parentElement.append(preview)
-  toolbar.addEventListener('click', ({ target }) => {
-    if (!target.dataset.tool || text.readOnly) return
-    tools[target.dataset.tool]()
-    preview.open = true
-  })
-  let timer
-  text.addEventListener('input', () => {
-    clearTimeout(timer)
-    timer = setTimeout(refresh, PAUSE)
-  })
-  text.addEventListener('keydown', continueList)
-  preview.addEventListener('toggle', refresh)
-}
+// A quotation goes into the box in use. Its name is sent only then, so that no draft holds it.
+const inUse = Object.assign(document.createElement('input'), { type: 'hidden', name: 'box' })
+form.addEventListener('focusin', ({ target }) => {
+  if (target.matches(`${FORMATTED}, textarea[name*=recommendation]`)) inUse.value = target.name
+})
+form.addEventListener('submit', ({ submitter }) => {
+  if (submitter?.name === 'quote') form.append(inUse)
+})

@@ -50,7 +50,6 @@ import org.candour.web.common.CsrfField;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.reviews.reports.ReportEditorPage;
-import org.candour.web.reviews.reports.ReportPage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -98,20 +97,21 @@ class TemplateReportTest {
     ReportView draft = casework.reports().view(manager, reference, REVIEW).orElseThrow();
     String copied = draft.unchecked().sections().get(0);
     assertThat(render("editor.vm", draft, ReportEditorPage.of(draft, copied)))
-        .contains("Copied text not checked", "Save and mark as checked");
-    assertThat(render("report.vm", draft, ReportPage.of(draft, FormView.empty())))
-        .contains(
-            "name=\"checked\" value=\"" + copied,
-            "name=\"record-version\" value=\"" + draft.unchecked().recordVersion());
+        .contains("To check", "Correct anything that is no longer true", "Cannot start yet")
+        .containsOnlyOnce("<textarea")
+        .doesNotContain("Send for sign-off", "app-guidance");
 
     assertThat(execute(manager, reference, draft.checkOfAllText().orElseThrow()).missingSections())
         .extracting(ReportSection::id)
         .containsExactly("national-review");
-    execute(
-        manager,
-        reference,
-        new ReportCommand.SaveReportSection(
-            REVIEW, "national-review", Optional.of("Not needed."), 0));
+    ReportView written =
+        execute(
+            manager,
+            reference,
+            new ReportCommand.SaveReportSection(
+                REVIEW, "national-review", Optional.of("Not needed."), 0));
+    assertThat(render("editor.vm", written, ReportEditorPage.of(written, copied)))
+        .contains("No sections left", "Sign-off by Pat Lowe", "Send for sign-off");
     long submission =
         execute(manager, reference, new ReportCommand.SubmitReport(REVIEW, Optional.empty()))
             .submission()

@@ -59,7 +59,7 @@ class PastingIT extends BrowserTest {
     Page page = user.page();
     List<String> requests = new ArrayList<>();
     page.onRequest(request -> requests.add(request.url()));
-    Locator text = page.locator("textarea[name=text]");
+    Locator text = page.locator("textarea[name^=report-answer-]");
     text.fill("First");
     page.locator("[data-tool=numbers]").click();
     page.keyboard().type("\nSecond");
@@ -68,7 +68,6 @@ class PastingIT extends BrowserTest {
 
     text.evaluate(PASTE, FROM_WORD);
 
-    assertThat(page.locator(".cd-editor__preview td")).hasText(new String[] {"Health", "", "30"});
     user.assertShows("Words that are struck through are left out");
     user.assertShows("Draft saved at");
     assertEquals(List.of(), requests.stream().filter(url -> url.contains("/pasted")).toList());
@@ -82,19 +81,19 @@ class PastingIT extends BrowserTest {
     assertEquals(320, page.evaluate("document.documentElement.scrollWidth"));
     user.press("Preview");
     user.assertShows("Staff were trained.");
+    assertThat(page.locator(".cd-passage__grid td")).hasText(new String[] {"Health", "", "30"});
   }
 
   private void listRecommendations(BrowserUser user) {
     Page page = user.page();
     String hospital = "The hospital should:\na. audit discharges;\nb. train staff.";
-    page.getByLabel("Add recommendations")
+    page.getByLabel("Recommendation 1")
         .fill("Our list\n1.\t" + hospital + "\n2. B\n3. C\n4. D\n5. E\n6. F\n7. Share notices.");
-    user.press("Save recommendations");
-    user.press("Remove recommendation 1");
+    user.press("Save and continue");
     user.assertShows("Check these recommendations");
+    page.locator("#report-recommendation-1").clear();
     screenshot(page, "pasting-recommendations");
-    user.press("Save recommendations");
-    user.press("Make these actions");
+    user.press("Make the recommendations into actions");
 
     assertThat(page.locator("[name=what-1]")).hasValue(hospital);
     assertThat(page.locator("[name=what-7]")).hasValue("Share notices.");

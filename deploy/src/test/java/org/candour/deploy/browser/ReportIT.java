@@ -7,7 +7,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Map;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
@@ -84,34 +83,41 @@ class ReportIT extends BrowserTest {
 
     page.navigate(url);
     follow(page, "Prepare the rapid review report");
-    user.assertShows("Before you send");
+    user.assertShows("sections left");
     assertAccessible(page);
     follow(page, "daily life, voice and identity");
     Page other = page.context().newPage();
     other.navigate(report + "/sections/daily-life");
     other.locator("#text").fill("She loved nursery.");
-    follow(other, "Save and go to the next gap");
+    follow(other, "Save and continue");
     other.getByText("Section saved").waitFor();
     page.locator("#text").fill("She lived with her aunt.");
-    user.press("Save and go to the next gap");
+    user.press("Save and continue");
     user.assertShows("She loved nursery.");
     assertThat(page.locator("#text").inputValue()).isEqualTo("She lived with her aunt.");
     assertAccessible(page);
-    user.press("Save and go to the next gap");
-    for (String section :
-        List.of(
-            "what-happened", "immediate-safety", "learning", "local-review", "national-review")) {
-      page.navigate(report + "/sections/" + section);
-      page.locator("#text, textarea[name^=report-answer-]")
+    user.press("Save and continue");
+    page.navigate(report + "/sections/learning");
+    page.getByLabel("Recommendation 1").fill("Ask about the aunt.");
+    user.press("Add another recommendation");
+    page.getByLabel("Recommendation 2").fill("Tell the nursery.");
+    screenshot(page, "report-editor");
+    user.press("Save and continue");
+    page.navigate(report + "/sections/local-review");
+    user.press("Change this text in the report");
+    assertThat(page.getByLabel("Other text").inputValue()).contains("Reasons");
+    page.navigate(report);
+    for (int left = Integer.parseInt(page.textContent("#left").split(" ", 2)[0]);
+        left > 0;
+        left--) {
+      page.locator("textarea[name^=report-answer-]")
           .all()
           .forEach(box -> box.fill("Written for the report."));
-      user.press("Save and go to the next gap");
+      user.press("Save and continue");
     }
-    page.navigate(report + "/sections/local-review");
-    user.press("Save and mark as checked");
-    user.assertShows("Text marked as checked");
-    follow(page, "Preview");
-    user.press("Mark these sections as checked");
+    user.assertShows("No sections left");
+    assertAccessible(page);
+    screenshot(page, "report-finished");
     user.answer("chair", "jo-stanton");
     user.press("Send for sign-off");
     user.assertShows("Sent to Jo Stanton for sign-off");
@@ -130,8 +136,13 @@ class ReportIT extends BrowserTest {
     screenshot(page, "report-signed-off");
 
     assertThat(download(page, "Report (Word)"))
-        .contains("01632 960 001", "Nia Alder", "She lived with her aunt.", "11. Who decided")
-        .doesNotContain("DRAFT", "TO FILL IN");
+        .contains(
+            "01632 960 001",
+            "Nia Alder",
+            "She lived with her aunt.",
+            "Tell the nursery.",
+            "11. Who decided")
+        .doesNotContain("(Source:", "DRAFT", "TO FILL IN");
     assertThat(download(page, "Covering letter (Word)"))
         .contains("Mailbox.NationalReviewPanel@education.gov.uk", "Jo Stanton");
 

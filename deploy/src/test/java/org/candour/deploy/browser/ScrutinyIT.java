@@ -40,7 +40,7 @@ class ScrutinyIT extends BrowserTest {
     user.assertShows("Enter your answer");
     page.getByLabel("Your answer").first().fill("Yes, and it now says so.");
     page.getByLabel("Your answer").last().fill("Twelve were.");
-    user.press("Send for approval");
+    user.press("Save and continue");
     user.assertShows("Send your answer to the challenge, or delete it");
     user.press("Send answer");
     user.assertShows("Answer from Leon Baptiste");
@@ -62,10 +62,9 @@ class ScrutinyIT extends BrowserTest {
     user.answer("text", "Decisions were sound.");
     user.press("6. Recommendations");
     page.locator("textarea[name=recommendations]").fill("Record reasons.\n\nAsk housing.");
-    user.press("Save recommendations");
+    user.press("Save and continue");
     user.assertShows("Check these recommendations");
-    user.press("Submit the report");
-    user.assertShows("Complete the others before you submit");
+    user.assertShows("Cannot start yet");
     screenshot(page, "scrutiny-editor");
     user.press("Preview");
     user.assertShows("Decisions were sound.");

@@ -29,6 +29,8 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.sections.SectionEditor;
+import org.candour.web.reviews.reports.ReportEditorPage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -160,6 +162,18 @@ class KentReportTest {
   }
 
   @Test
+  void has_a_box_for_each_question_which_starts_with_what_the_record_says() {
+    SectionEditor.Open safety =
+        ReportEditorPage.of(undecided(), "immediate-safety").editor().section();
+    assertThat(safety.writable()).as("a box for other text").isFalse();
+    assertThat(safety.answers()).singleElement().matches(box -> box.text().startsWith("Referral"));
+
+    ReportEditorPage decision = ReportEditorPage.of(report, "local-review");
+    assertThat(decision.editor().section().writable()).isFalse();
+    assertThat(decision.amendable()).as("the meeting’s reasons are still printed").isTrue();
+  }
+
+  @Test
   void is_recorded_as_sent_with_only_a_date() {
     Step step = report.review().type().step(SENT).orElseThrow();
 
@@ -224,7 +238,7 @@ class KentReportTest {
             .orElseThrow();
     assertThat(after.printed().toString()).containsOnlyOnce("Review who decides on a move.");
     assertThat(after.questions())
-        .filteredOn(question -> !question.needsBox())
+        .filteredOn(question -> question.listed() && question.answer().isEmpty())
         .extracting(ReportQuestion::id)
         .containsExactly("recommendations");
     assertThat(after.isMissing()).isFalse();

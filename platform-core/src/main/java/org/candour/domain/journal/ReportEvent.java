@@ -15,7 +15,10 @@ public sealed interface ReportEvent extends JournalEvent {
 
   String review();
 
-  /** A section's text was saved. Without a text, the section is drafted from the record again. */
+  /**
+   * A section was saved. Without a text, the section is drafted from the record again. If it still
+   * declares a format, its answers replace what the draft would copy from referrals and returns.
+   */
   @Stored("report-section-saved")
   record ReportSectionSaved(String review, String section, Map<String, Value> answers)
       implements ReportEvent {

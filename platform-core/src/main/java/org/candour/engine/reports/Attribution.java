@@ -54,6 +54,11 @@ public record Attribution(String source, String date) {
     return text + " (Source: " + source + ", " + date + ")";
   }
 
+  /** Returns the text after the name of its source. */
+  public String before(String text) {
+    return source + ": " + text;
+  }
+
   /** Returns a text without what {@link #after} added to its lines. */
   public static String removeFrom(String text) {
     return AT_END_OF_LINE.matcher(text).replaceAll("");

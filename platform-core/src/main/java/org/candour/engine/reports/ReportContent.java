@@ -169,7 +169,20 @@ public record ReportContent(
             () ->
                 answers.in(section, template).stream()
                     .filter(ReviewAnswer::isNarrative)
+                    .filter(
+                        answer ->
+                            !status.answersReplaceCopies(section.id())
+                                || standsBesideAnswers(section, answer))
                     .anyMatch(counts));
+  }
+
+  /**
+   * Whether a section prints this part of the record whatever its questions' answers say: a
+   * decision's own words, or what comes with its tables.
+   */
+  public static boolean standsBesideAnswers(ReportTemplate.Section section, ReviewAnswer answer) {
+    return answer.origin() == ReviewAnswer.Origin.DECISION
+        || !section.answers().contains(answer.field().id());
   }
 
   private boolean hasTables(ReportTemplate.Section section) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -161,6 +162,16 @@ public record ReportStatus(
     return Optional.ofNullable(edits.get(section))
         .map(entry -> entry.event().answers().get(ReportEvent.ReportSectionSaved.TEXT))
         .map(Value::open);
+  }
+
+  /**
+   * Whether a section's answers have taken the place of the text that it would copy from the
+   * record. Its latest entry then declares a format, but has no text.
+   */
+  public boolean answersReplaceCopies(String section) {
+    return savedText(section).isEmpty()
+        && edits.containsKey(section)
+        && Markup.isDeclaredIn(edits.get(section).event().answers());
   }
 
   /** Returns the sequence number of a section's latest edit, or 0 if it has none. */

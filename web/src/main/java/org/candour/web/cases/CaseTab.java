@@ -24,7 +24,7 @@ enum CaseTab {
   RETURNS("Returns", "/returns"),
   FAMILY("Family and chronology", "/family", "/contacts"),
   MEETINGS("Meetings", "/meetings"),
-  REPORT("Report", "/report"),
+  REPORT("Report", "/report", "/report/sections"),
   DOCUMENTS("Documents", "/documents"),
   ACTIONS("Actions and learning", "/actions"),
   HISTORY("History", "/history"),

@@ -568,7 +568,7 @@ class AuditTest {
     assertThat(whole.select(".cd-passage__total .cd-passage__number").text()).isEqualTo("0 1 0 0");
     Document editor = render("editor", report.view(), page);
     assertThat(editor.select(".cd-editor__sources").text()).contains("Prompt <action>.");
-    assertThat(editor.select(".cd-editor__send").text()).contains("Add at least one finding");
+    assertThat(editor.select(".cd-editor__outline").text()).contains("Add at least one finding");
   }
 
   @Test

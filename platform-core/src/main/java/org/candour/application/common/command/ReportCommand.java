@@ -20,6 +20,8 @@ public sealed interface ReportCommand extends Command {
    * @param revision the revision that the text is based on; a later one makes the command fail
    * @param answers to the section's questions, by id; those left out are kept, and a blank clears
    *     one
+   * @param markdown the format of the text. With answers and no text, it makes the answers replace
+   *     what the section would copy from the record
    * @param recommendations the whole list; empty to leave it as it is
    */
   @Stored("SaveReportSection")

@@ -7,6 +7,10 @@ package org.candour.application.common.sections;
  */
 public record SectionGap(String text, boolean blocking) {
 
+  public static SectionGap unwritten(boolean required) {
+    return new SectionGap("Not written", required);
+  }
+
   public static SectionGap advice(String text) {
     return new SectionGap(text, false);
   }

@@ -11,6 +11,7 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
@@ -98,10 +99,13 @@ record ReportEventMapper(ReportView report) {
     Optional<ReportText> text =
         command.text().map(typed -> before.revised(typed, command.markdown()));
     Map<String, Value> answers = changedAnswers(command, section);
+    boolean replaced = report.status().answersReplaceCopies(command.section());
+    boolean replaces =
+        replaced || (command.markdown() && text.isEmpty() && !command.answers().isEmpty());
     if (section.isPresent()) {
       ReportSection current = section.get();
       boolean sameText = text.map(before::equals).orElse(current.edit().isEmpty());
-      if (sameText && answers.isEmpty()) {
+      if (sameText && answers.isEmpty() && replaces == replaced) {
         return List.of();
       }
       SectionedDocument.requireRevision(current.revision(), command.revision(), () -> report);
@@ -109,6 +113,9 @@ record ReportEventMapper(ReportView report) {
         // Answering a question does not stop drafted text from following the record.
         text = current.edit().map(edit -> before);
       }
+    }
+    if (replaces && text.isEmpty()) {
+      answers.put(Markup.FORMAT, Markup.MARKDOWN);
     }
     text.ifPresent(
         written ->

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.FamilyMember;
@@ -24,7 +25,7 @@ record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedT
     List<SectionGap> gaps = new ArrayList<>();
     unchecked.gap(section.id()).ifPresent(gaps::add);
     if (content.isEmpty(section)) {
-      gaps.add(new SectionGap("Not written", !section.optional()));
+      gaps.add(SectionGap.unwritten(!section.optional()));
     } else if (questions.isEmpty() && !section.covers().isEmpty() && !content.isWritten(section)) {
       gaps.add(SectionGap.advice("Not written: it only repeats the record"));
     }
@@ -58,8 +59,9 @@ record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedT
         ? Optional.empty()
         : Optional.of(
             SectionGap.advice(
-                Sentence.capitalise(Sentence.and(List.copyOf(details.keySet())))
-                    + " not recorded"
-                    + (subjects.size() > 1 ? " for " + subject.displayName() : "")));
+                subject.name().orElse("The subject")
+                    + "’s "
+                    + Sentence.and(List.copyOf(details.keySet()))
+                    + Plural.choose(details.size(), " is missing", " are missing")));
   }
 }

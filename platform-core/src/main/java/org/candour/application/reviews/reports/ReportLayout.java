@@ -13,11 +13,12 @@ enum ReportLayout {
   NARRATIVE;
 
   /** The number that submissions store. It rises whenever drafting changes. */
-  static final int CURRENT = 3;
+  static final int CURRENT = 4;
 
-  private static final int FIRST_WITH_SOURCES = 3;
+  private static final int WITH_SOURCES_AFTER_TEXT = 3;
   private static final int FIRST_IN_MARKDOWN = 3;
   private static final int FIRST_TABULATING_DEATHS = 3;
+  private static final int FIRST_CONCISE = 4;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {
@@ -31,21 +32,31 @@ enum ReportLayout {
         : NARRATIVE;
   }
 
-  /** Whether drafted text gives its sources and dates. */
+  /** Whether drafted text ends with its source and date. */
   static boolean citesSources(ReportStatus status) {
-    return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT) >= FIRST_WITH_SOURCES;
+    return number(status) == WITH_SOURCES_AFTER_TEXT;
+  }
+
+  /**
+   * Whether drafted text starts with its source and leaves out empty answers, and a section's own
+   * answers are Markdown that can replace it.
+   */
+  static boolean isConcise(ReportStatus status) {
+    return number(status) >= FIRST_CONCISE;
   }
 
   /** Whether the table of subjects alone says which of them died. */
   static boolean tabulatesDeaths(ReportStatus status) {
-    return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT)
-        >= FIRST_TABULATING_DEATHS;
+    return number(status) >= FIRST_TABULATING_DEATHS;
   }
 
   /** Returns the format of drafted text. */
   static ReportText.Format format(ReportStatus status) {
-    return ReportText.Format.of(
-        status.fixedVersion().map(ReportLayout::number).orElse(CURRENT) >= FIRST_IN_MARKDOWN);
+    return ReportText.Format.of(number(status) >= FIRST_IN_MARKDOWN);
+  }
+
+  private static int number(ReportStatus status) {
+    return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT);
   }
 
   private static int number(JournalEntry submission) {

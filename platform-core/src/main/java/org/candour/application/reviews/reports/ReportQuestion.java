@@ -10,6 +10,9 @@ import org.candour.application.common.sections.SectionGap;
  * @param required whether sign-off needs its answer
  * @param answer empty until it is answered
  * @param listed whether the list of recommendations answers it
+ * @param sources the ids that its section is drafted from, after the previous question's and up to
+ *     its own
+ * @param draft Markdown from those answers, for the author to confirm
  */
 public record ReportQuestion(
     String id,
@@ -17,17 +20,14 @@ public record ReportQuestion(
     Optional<String> hint,
     boolean required,
     String answer,
-    boolean listed) {
+    boolean listed,
+    List<String> sources,
+    String draft) {
   /** Returns the gap that it leaves until it is answered. */
   public Optional<SectionGap> gap(List<String> recommendations) {
     String task = listed ? "Add recommendations, or enter “None”" : "Answer “" + label + "”";
     return answer.isEmpty() && (!listed || recommendations.isEmpty())
         ? Optional.of(new SectionGap(task, required))
         : Optional.empty();
-  }
-
-  /** Whether it needs its own box. One that the list answers has one only for earlier words. */
-  public boolean needsBox() {
-    return !listed || !answer.isEmpty();
   }
 }

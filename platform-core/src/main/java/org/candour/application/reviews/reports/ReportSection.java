@@ -22,10 +22,12 @@ import org.candour.engine.reports.Attribution;
  * @param genogram follows the leading tables, if the section lists a family with relatives
  * @param content the saved text, or else the draft
  * @param draft the text that the record gives
+ * @param besideAnswers the part of the draft that the answers to its questions do not replace
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
  * @param edit who saved the text; empty while the section follows the record
  * @param written whether it has text of the report's own, and so answers the questions it covers
  * @param questions those that the policy leaves to it, whose answers follow its text
+ * @param answers the answers as they are printed
  */
 public record ReportSection(
     ReportTemplate.Section template,
@@ -35,11 +37,13 @@ public record ReportSection(
     ReportText content,
     List<Passage.Table> trailingTables,
     String draft,
+    ReportText besideAnswers,
     long revision,
     Optional<ReportView.Act> edit,
     boolean written,
     List<SectionGap> gaps,
     List<ReportQuestion> questions,
+    List<Passage> answers,
     List<String> recommendations) {
 
   /** The columns of a table of labelled values, which a page shows as a summary list. */
@@ -93,17 +97,32 @@ public record ReportSection(
         .toList();
   }
 
-  /** Returns each answer under its question. */
-  List<Passage.Answer> answers() {
-    return questions.stream()
-        .filter(question -> !question.answer().isEmpty())
-        .map(question -> new Passage.Answer(question.label(), question.answer()))
-        .toList();
+  /** Whether it is written by answering questions, rather than as one text. */
+  public boolean asksQuestions() {
+    return questions.stream().anyMatch(question -> !question.listed());
+  }
+
+  /** Whether what it copies from the record is waiting to be moved into its answers. */
+  public boolean offersDraftAnswers() {
+    return revision == 0 && asksQuestions() && !content.equals(besideAnswers);
+  }
+
+  /** Whether it prints text that is its author's to change, apart from any answers. */
+  public boolean needsTextBox() {
+    return !asksQuestions()
+        || (revision > 0
+            && !content.isEmpty()
+            && (edit.isPresent() || !content.equals(besideAnswers)));
+  }
+
+  /** Returns the record's text that it prints without a box. */
+  public ReportText recordedText() {
+    return needsTextBox() || edit.isPresent() ? ReportText.EMPTY : besideAnswers;
   }
 
   /** Returns the section as it is printed. */
   public SectionedDocument.Section printed() {
-    List<Passage> following = new ArrayList<>(answers());
+    List<Passage> following = new ArrayList<>(answers);
     if (!recommendations.isEmpty()) {
       following.add(new Passage.Subheading("Recommendations"));
       following.add(
@@ -134,17 +153,19 @@ public record ReportSection(
         content,
         trailingTables,
         draft,
+        besideAnswers,
         revision,
         edit,
         written,
         Stream.concat(gaps.stream(), more.stream()).toList(),
         questions,
+        answers,
         recommendations);
   }
 
   /** Returns only what the record lists in it. */
   public SectionedDocument.Section listed() {
-    return layOut(ReportText.EMPTY, List.of());
+    return layOut(recordedText(), List.of());
   }
 
   private SectionedDocument.Section layOut(ReportText shownText, List<Passage> following) {

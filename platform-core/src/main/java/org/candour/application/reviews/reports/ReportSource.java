@@ -17,6 +17,8 @@ import org.candour.engine.reports.ReviewAnswer;
  * @param id identifies it until the record changes
  * @param from the agency or step that gave it
  * @param about its question, or the date of an event
+ * @param date when it was given, or when the event happened
+ * @param question the id of the question that it answers; empty for an event
  * @param quotation the passage with its source, as it is added to a section
  * @param sections the ids of the sections that are drafted from it
  */
@@ -24,6 +26,8 @@ public record ReportSource(
     String id,
     String from,
     String about,
+    String date,
+    String question,
     String text,
     String quotation,
     boolean keyEvent,
@@ -51,8 +55,10 @@ public record ReportSource(
         answer.sequence() + "-" + question,
         answer.source(),
         answer.field().label(),
+        attribution.date(),
+        question,
         answer.text(),
-        quote(answer.text(), attribution.source() + ", " + attribution.date()),
+        Markdown.escape(attribution.before(answer.text())),
         false,
         template.sections().stream()
             .filter(section -> section.answers().contains(question))
@@ -63,23 +69,21 @@ public record ReportSource(
   private static ReportSource of(ChronologyEvent event) {
     String day = event.text(Chronology.DAY);
     String text = ReportText.normalise(event.text(Chronology.EVENT));
-    String quotation = quote(text, event.agencyName() + ", " + day);
+    String quotation = Markdown.escape(event.agencyName() + ", " + day + ": " + text);
     return new ReportSource(
         "event-" + Integer.toHexString(quotation.hashCode()),
         event.agencyName(),
         day,
+        day,
+        "",
         text,
         quotation,
         true,
         List.of());
   }
 
-  private static String quote(String text, String source) {
-    return Markdown.escape("“" + text + "” (" + source + ")");
-  }
-
   /** Whether it is offered beside a section, rather than among the rest of the record. */
   public boolean suits(String section) {
-    return keyEvent || sections.contains(section);
+    return keyEvent || (sections.contains(section) && SuggestedRecommendations.isSomething(text));
   }
 }

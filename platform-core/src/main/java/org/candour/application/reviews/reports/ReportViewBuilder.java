@@ -12,6 +12,7 @@ import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.JournalEntry;
@@ -142,13 +143,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       UncheckedText unchecked) {
     ReportDrafter drafter =
         new ReportDrafter(record, template, layout, ReportLayout.tabulatesDeaths(status));
-    SectionTextDrafter texts =
-        new SectionTextDrafter(
-            record,
-            template,
-            layout,
-            ReportLayout.citesSources(status),
-            ReportLayout.format(status));
+    SectionTextDrafter texts = new SectionTextDrafter(record, template, status);
     ReportContent content = new ReportContent(template, status, record.answers(), record.plan());
     ReportGaps gaps = new ReportGaps(content, record.family().subjects(), unchecked);
     // ages are fixed at submission, so that a birthday does not outdate the report
@@ -160,6 +155,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     for (ReportTemplate.Section section : template.sections()) {
       Optional<Value> saved = status.savedText(section.id());
       ReportText draft = texts.text(section).map(restricted::withholdFrom);
+      ReportText besideAnswers = texts.besideAnswers(section).map(restricted::withholdFrom);
+      boolean concise = ReportLayout.isConcise(status);
       Optional<JournalEntry> edit = saved.map(value -> status.edits().get(section.id()));
       ReportText text =
           edit.map(
@@ -167,16 +164,13 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                       ReportText.stored(
                           restricted.withholdFrom(text(saved.orElseThrow())),
                           entry.event().answers()))
-              .orElse(draft);
+              .orElse(concise && status.answersReplaceCopies(section.id()) ? besideAnswers : draft);
       List<String> recommendations =
           content.recommendations(section).stream()
               .map(ReportViewBuilder::text)
               .map(restricted::withholdFrom)
               .toList();
-      List<ReportQuestion> questions =
-          content.questions(section).stream()
-              .map(question -> question(section, question, content, restricted))
-              .toList();
+      List<ReportQuestion> questions = questions(section, content, texts, restricted);
       sections.add(
           new ReportSection(
               section,
@@ -186,11 +180,13 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
               text,
               drafter.trailingTables(section, content.actions()),
               draft.asPlain(),
+              besideAnswers,
               status.revision(section.id()),
               edit.map(entry -> ReportView.Act.of(entry, record.view())),
               content.isWritten(section),
               gaps.of(section, text.asPlain(), questions, recommendations),
               questions,
+              printed(questions, concise, text),
               recommendations));
     }
     return sections;
@@ -203,21 +199,53 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     return saved instanceof Value.Text text ? text.text() : "";
   }
 
-  private static ReportQuestion question(
+  private static List<ReportQuestion> questions(
       ReportTemplate.Section section,
-      PathwayQuestion question,
       ReportContent content,
+      SectionTextDrafter texts,
       RestrictedWords restricted) {
-    return new ReportQuestion(
-        question.field().id(),
-        question.field().label(),
-        question.field().hint(),
-        ReportContent.isRequired(question),
-        content
-            .answer(question)
-            .map(ReportViewBuilder::text)
-            .map(restricted::withholdFrom)
-            .orElse(""),
-        content.isListed(section, question));
+    List<ReportQuestion> questions = new ArrayList<>();
+    int from = 0;
+    for (PathwayQuestion question : content.questions(section)) {
+      int to = section.answers().indexOf(question.field().id()) + 1;
+      List<String> sources = section.answers().subList(from, to);
+      boolean listed = content.isListed(section, question);
+      questions.add(
+          new ReportQuestion(
+              question.field().id(),
+              question.field().label(),
+              question.field().hint(),
+              ReportContent.isRequired(question),
+              content
+                  .answer(question)
+                  .map(ReportViewBuilder::text)
+                  .map(restricted::withholdFrom)
+                  .orElse(""),
+              listed,
+              sources,
+              listed ? "" : restricted.withholdFrom(texts.answer(section, sources))));
+      from = to;
+    }
+    return questions;
+  }
+
+  /** A section's heading stands for its only question, unless other text comes between them. */
+  private static List<Passage> printed(
+      List<ReportQuestion> questions, boolean concise, ReportText text) {
+    List<Passage> passages = new ArrayList<>();
+    for (ReportQuestion question : questions) {
+      if (question.answer().isEmpty()) {
+        continue;
+      }
+      if (!concise) {
+        passages.add(new Passage.Answer(question.label(), question.answer()));
+        continue;
+      }
+      if (questions.size() > 1 || !text.isEmpty()) {
+        passages.add(new Passage.Subheading(question.label()));
+      }
+      passages.addAll(ReportText.markdown(question.answer()).passages());
+    }
+    return passages;
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.Markdown;
@@ -12,31 +13,61 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.reports.Attribution;
+import org.candour.engine.reports.ReportContent;
+import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReviewAnswer;
 
 /** Drafts the text of a report's sections from the narrative answers in the record. */
-record SectionTextDrafter(
-    ReviewRecord record,
-    ReportTemplate template,
-    ReportLayout layout,
-    boolean citesSources,
-    ReportText.Format format) {
+record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportStatus status) {
 
   ReportText text(ReportTemplate.Section section) {
-    return new ReportText(source(section), format);
+    return new ReportText(source(section, this::isCopied), ReportLayout.format(status));
   }
 
-  private String source(ReportTemplate.Section section) {
+  /** Returns the part of a section's text that the answers to its questions do not replace. */
+  ReportText besideAnswers(ReportTemplate.Section section) {
+    return new ReportText(
+        source(
+            section,
+            answer -> isCopied(answer) && ReportContent.standsBesideAnswers(section, answer)),
+        ReportLayout.format(status));
+  }
+
+  /**
+   * Returns Markdown that answers a question, from the record's answers to those with these ids.
+   */
+  String answer(ReportTemplate.Section section, List<String> sources) {
+    List<ReviewAnswer> kept = new ArrayList<>();
+    sources.stream()
+        .flatMap(id -> record.answers().to(id, template))
+        .filter(answer -> answer.isNarrative() && isCopied(answer))
+        .filter(answer -> !ReportContent.standsBesideAnswers(section, answer))
+        .forEach(answer -> add(answer, kept));
+    return Markdown.escape(paragraphs(kept));
+  }
+
+  /** A decision's “None” is a finding, but anyone else's adds nothing to a report. */
+  private boolean isCopied(ReviewAnswer answer) {
+    return !ReportLayout.isConcise(status)
+        || answer.origin() == ReviewAnswer.Origin.DECISION
+        || SuggestedRecommendations.isSomething(answer.text());
+  }
+
+  private String source(ReportTemplate.Section section, Predicate<ReviewAnswer> included) {
     List<ReviewAnswer> answers =
-        record.answers().in(section, template).stream().filter(ReviewAnswer::isNarrative).toList();
+        record.answers().in(section, template).stream()
+            .filter(included.and(ReviewAnswer::isNarrative))
+            .toList();
     if (answers.size() == 1 && !answers.get(0).fromAgency() && section.shows().isEmpty()) {
       return headed("", cited(answers.get(0)));
     }
-    return layout == ReportLayout.QUESTIONS ? underQuestions(answers) : bySubject(section);
+    return ReportLayout.of(status) == ReportLayout.QUESTIONS
+        ? underQuestions(answers)
+        : bySubject(section, included);
   }
 
   private String headed(String subheading, String words) {
-    if (format == ReportText.Format.MARKDOWN) {
+    if (ReportLayout.format(status) == ReportText.Format.MARKDOWN) {
       return Markdown.headed(subheading, words);
     }
     return subheading.isEmpty() ? words : subheading + "\n" + words;
@@ -56,8 +87,9 @@ record SectionTextDrafter(
   }
 
   /** Gives each subject one subheading. Text that needs none comes first. */
-  private String bySubject(ReportTemplate.Section section) {
+  private String bySubject(ReportTemplate.Section section, Predicate<ReviewAnswer> included) {
     List<ReviewAnswer> answers = new ArrayList<>(record.answers().copiedInto(section, template));
+    answers.removeIf(included.negate());
     if (section.shows().contains(ReportTemplate.Listing.AGENCIES)) {
       String listed = RecordedAnswers.absent(Contributions.inReport(record, template));
       answers.removeIf(
@@ -98,7 +130,10 @@ record SectionTextDrafter(
   }
 
   private String cited(ReviewAnswer answer) {
-    if (!citesSources) {
+    if (ReportLayout.isConcise(status)) {
+      return record.answers().attribution(answer).before(answer.text());
+    }
+    if (!ReportLayout.citesSources(status)) {
       return paragraph(answer);
     }
     Attribution attribution = record.answers().attribution(answer);

@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.cases.ReportTextChecks.Need;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.family.FamilyFields;
@@ -154,7 +155,7 @@ class CopiedTextTest {
   }
 
   @Test
-  void gains_no_source_in_a_report_that_an_earlier_release_submitted(TestStore db) {
+  void is_cited_as_it_was_in_a_report_that_an_earlier_release_submitted(TestStore db) {
     written(db);
     at.check("manager");
     at.append(
@@ -163,6 +164,16 @@ class CopiedTextTest {
 
     assertThat(at.view("director").section("facts").orElseThrow().text()).isEqualTo("A fall.");
     assertThat(at.view("director").outdated()).isFalse();
+
+    at.append(
+        "manager",
+        new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director"), Optional.of(3)));
+
+    assertThat(at.view("director").section("facts").orElseThrow().text())
+        .isEqualTo(
+            "A fall. (Source: Referral, "
+                + LondonTime.format(LondonTime.dayOf(TestStore.NOW))
+                + ")");
   }
 
   private void recordAbuse(boolean known) {

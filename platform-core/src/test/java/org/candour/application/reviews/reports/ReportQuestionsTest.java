@@ -13,7 +13,10 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
@@ -59,6 +62,44 @@ class ReportQuestionsTest {
     assertThat(done(answer(QUESTION, "She fell twice.")).signOff()).isPresent();
     assertThat(done(answer(QUESTION, " ")).signOff()).isEmpty();
     assertThat(section().isMissing()).isTrue();
+  }
+
+  @Test
+  void replaces_the_copied_text_only_when_the_editor_saves_it_and_may_hold_a_list(TestStore db) {
+    drafted(db);
+    assertThat(section().questions().get(0).draft()).isEqualTo("Referral: A fall.");
+    assertThat(section().needsTextBox()).isFalse();
+
+    done(answer(QUESTION, "See above."));
+    assertThat(section().needsTextBox()).isTrue();
+    assertThat(paper())
+        .as("as the API or release 1.1.0 saves it")
+        .contains("A fall.", "See above.");
+
+    done(answerInEditor("- She fell.\n- She rose."));
+
+    assertThat(section().printed().passages()).singleElement().isInstanceOf(Passage.Items.class);
+    assertThat(section().needsTextBox()).isFalse();
+    assertThat(section().isMissing()).isFalse();
+    done(answer(QUESTION, "She fell."));
+    assertThat(section().printed().passages()).containsExactly(new Passage.Words("She fell."));
+
+    at.append(
+        "manager",
+        new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director"), Optional.of(3)));
+    assertThat(section().printed().passages())
+        .as("as release 1.1.0 submitted it")
+        .contains(new Passage.Answer("What happened", "She fell."));
+
+    done(answerInEditor(""));
+    assertThat(section().gaps()).extracting(SectionGap::text).contains("Not written");
+  }
+
+  private Outcome<ReportView> answerInEditor(String text) {
+    return at.execute(
+        "manager",
+        new ReportCommand.SaveReportSection(
+            REVIEW, SECTION, Optional.empty(), section().revision(), Map.of(QUESTION, text), true));
   }
 
   @Test

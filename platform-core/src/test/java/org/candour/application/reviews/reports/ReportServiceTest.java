@@ -33,7 +33,6 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.ReportStatus.State;
 import org.candour.engine.validation.Strictness;
@@ -46,8 +45,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A review's report")
 class ReportServiceTest {
 
-  private static final String REFERRED = LondonTime.format(LondonTime.dayOf(TestStore.NOW));
-  private static final String DRAFTED = "A fall. (Source: Referral, " + REFERRED + ")";
+  private static final String DRAFTED = "Referral: A fall.";
 
   private static ReportSection section(ReportView report, String id) {
     return report.section(id).orElseThrow();
@@ -263,17 +261,14 @@ class ReportServiceTest {
 
     assertThat(report.sources())
         .extracting(ReportSource::quotation)
-        .contains("“Seen twice.” (Northshire Police, " + REFERRED + ")");
+        .contains("Northshire Police: Seen twice.");
     assertThat(report.sources())
         .filteredOn(source -> source.suits("facts"))
         .extracting(ReportSource::text)
         .containsExactly("A fall.");
     assertThat(at.view("nurse").sources()).isEmpty();
     assertThat(section(report, "agencies").text())
-        .isEqualTo(
-            "Each agency’s involvement:\nNorthshire Police: Seen twice. (Source: its return, "
-                + REFERRED
-                + ")");
+        .isEqualTo("Each agency’s involvement:\nNorthshire Police: Seen twice.");
   }
 
   @Test
@@ -357,7 +352,9 @@ class ReportServiceTest {
 
     assertThat(covered(at, "manager")).isEmpty();
     assertThat(section(at.view("director"), "family").gaps())
-        .contains(SectionGap.advice("Date of birth, sex, ethnicity and disability not recorded"));
+        .contains(
+            SectionGap.advice(
+                "The subject’s date of birth, sex, ethnicity and disability are missing"));
     assertThat(tasks(at, "director")).containsExactly(ReportTask.Kind.SIGN_OFF);
     assertThat(refusal(at.execute("manager", signOff))).containsExactly(Reason.Kind.AUTHORITY);
 
@@ -393,15 +390,15 @@ class ReportServiceTest {
   }
 
   @Test
-  void draws_on_every_referral(TestStore db) {
+  void draws_on_every_referral_that_has_something_to_say(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.decided().at().addReferral(at.decided().reference(), "A burn.");
+    at.decided().at().addReferral(at.decided().reference(), "None.");
 
     ReportView report = at.view("manager");
     assertThat(section(report, "facts").text())
-        .contains(
-            "A fall. (Source: Referral from Northshire Police, ",
-            "A burn. (Source: Referral from Larch House, ");
+        .contains("Referral from Northshire Police: A fall.", "Referral from Larch House: A burn.")
+        .doesNotContain("None");
     assertThat(report.sources()).extracting(ReportSource::text).contains("A fall.", "A burn.");
   }
 
@@ -424,8 +421,7 @@ class ReportServiceTest {
     assertThat(section(report, "facts").text()).isEqualTo(DRAFTED);
     assertThat(report.outdated()).isTrue();
     at.submit();
-    assertThat(section(at.view("manager"), "facts").text())
-        .isEqualTo("A push. (Source: Referral, " + REFERRED + ", corrected 19 January 2026)");
+    assertThat(section(at.view("manager"), "facts").text()).isEqualTo("Referral: A push.");
   }
 
   @Test

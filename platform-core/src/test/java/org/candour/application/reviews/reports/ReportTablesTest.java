@@ -65,8 +65,8 @@ class ReportTablesTest {
     assertThat(at.view("manager").section("family").orElseThrow().gaps())
         .extracting(SectionGap::text)
         .contains(
-            "Sex, ethnicity and disability not recorded for Evie Hartwell",
-            "Ethnicity and disability not recorded for Oscar Hartwell");
+            "Evie Hartwell’s sex, ethnicity and disability are missing",
+            "Oscar Hartwell’s ethnicity and disability are missing");
 
     siblings.execute(
         new FamilyCommand.RecordSubject(Siblings.OSCAR, Map.of("abuse", new Value.YesNo(false))));

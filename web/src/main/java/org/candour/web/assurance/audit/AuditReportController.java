@@ -52,7 +52,7 @@ public class AuditReportController extends AbstractController {
         ? FormFlow.of(form -> page("audit/report.vm", report, AuditReportTemplate.SUMMARY, done))
             .show()
         : editor(
-                SectionEditor.firstGap(
+                SectionEditor.firstLeft(
                     AuditReportPage.editor(report, AuditReportTemplate.SUMMARY).outline()),
                 done)
             .show(report, FormData.empty());
@@ -132,11 +132,12 @@ public class AuditReportController extends AbstractController {
 
   private SectionFlow.Saver<AuditReport> saver(AuditReport report, String id) {
     String review = report.view().review().review();
-    return (text, revision, options) ->
+    return (input, options) ->
         auditReportService.save(
             user(),
             reference,
-            new ReportCommand.SaveReportSection(review, id, text, revision, Map.of(), true),
+            new ReportCommand.SaveReportSection(
+                review, id, input.text(), input.revision(), Map.of(), true),
             options);
   }
 

@@ -13,7 +13,6 @@ import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.web.assurance.learning.LearningUrls;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
@@ -45,11 +44,6 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
     AuditReport.Section section = report.section(id).orElseThrow();
     CaseView matter = report.view().caseView();
     String base = CaseHeader.url(matter.caller(), matter.reference());
-    String savedBy =
-        section
-            .edit()
-            .map(entry -> PersonNames.nameOf(matter.names(), entry.metadata().by().person()))
-            .orElse("");
     String step =
         Urls.of(
             "reviews",
@@ -83,7 +77,6 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
                 section.template().hint(),
                 section.content().asMarkdown(),
                 section.revision(),
-                savedBy,
                 report.canEdit(),
                 PassageView.of(section.listed())),
             isAboutFindings(id) ? sources(report.view()) : List.of(),

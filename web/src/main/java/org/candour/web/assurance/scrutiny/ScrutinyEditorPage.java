@@ -4,7 +4,6 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
@@ -12,11 +11,11 @@ import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.domain.form.TextInput;
 import org.candour.domain.rule.Plural;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
+import org.candour.web.common.sections.SectionInput;
 
 /** View model of the section editor for the draft of a scrutiny report. */
 public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
@@ -48,7 +47,6 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
             HINTS.getOrDefault(id, ""),
             text(work, id),
             work.revision(),
-            "",
             written && !listed,
             written ? List.of() : PassageView.of(section));
     SectionEditor editor =
@@ -59,10 +57,7 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
             written ? sources(work, id) : List.of(),
             Map.of());
     return new ScrutinyEditorPage(
-        report,
-        listed
-            ? editor.listing(new RecommendationFields(work.recommendations(), List.of()))
-            : editor);
+        report, listed ? editor.listing(new RecommendationFields(work.recommendations())) : editor);
   }
 
   static List<SectionEditor.Entry> outline(ScrutinyReport report) {
@@ -79,21 +74,15 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
     return outline;
   }
 
-  /**
-   * Returns the command that saves one section and leaves the others as they are. The
-   * recommendations have no text of their own, so a quotation becomes one more.
-   */
-  static ScrutinyAuditCommand saving(
-      ScrutinyReport report, String id, String text, Optional<List<String>> recommendations) {
+  /** Returns the command that saves one section and leaves the others as they are. */
+  static ScrutinyAuditCommand saving(ScrutinyReport report, String id, SectionInput input) {
+    String text = input.text().orElse("");
     ScrutinyAuditView.Work work = work(report);
     return new ScrutinyAuditCommand.SaveScrutinyReport(
         id.equals(ScrutinyReport.FINDINGS) ? text : work.findings().asMarkdown(),
         id.equals(ScrutinyReport.CONCLUSIONS) ? text : work.conclusions().asMarkdown(),
         id.equals(ScrutinyReport.RECOMMENDATIONS)
-            ? Stream.concat(
-                    recommendations.orElse(work.recommendations()).stream(),
-                    Stream.of(TextInput.multiline(text)))
-                .toList()
+            ? input.recommendations().orElse(work.recommendations())
             : work.recommendations(),
         work.revision(),
         true);
@@ -123,7 +112,7 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
             ? work.recommendations().isEmpty()
             : text(work, id).isEmpty();
     return HINTS.containsKey(id) && empty
-        ? List.of(new SectionGap("Not written", id.equals(ScrutinyReport.CONCLUSIONS)))
+        ? List.of(SectionGap.unwritten(id.equals(ScrutinyReport.CONCLUSIONS)))
         : List.of();
   }
 

@@ -25,7 +25,6 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.QuestionControls;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
 import org.candour.web.common.sections.SectionFlow;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ public class ScrutinyReportController extends AbstractController {
       @QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
     ScrutinyReport report = open();
     return preview == null && report.audit().canEdit()
-        ? editor(SectionEditor.firstGap(ScrutinyEditorPage.outline(report)), done)
+        ? editor(SectionEditor.firstLeft(ScrutinyEditorPage.outline(report)), done)
             .show(report, FormData.empty())
         : whole(report, done).show();
   }
@@ -77,15 +76,11 @@ public class ScrutinyReportController extends AbstractController {
     SectionFlow<ScrutinyReport> editor = editor(id, null);
     long latest = editor.editors().apply(report).section().revision();
     SectionFlow.Saver<ScrutinyReport> saver =
-        (text, revision, options) ->
-            revision == latest
+        (input, options) ->
+            input.revision() == latest
                 ? audits
                     .execute(
-                        user(),
-                        reference,
-                        ScrutinyEditorPage.saving(
-                            report, id, text.orElse(""), RecommendationFields.typed(data)),
-                        options)
+                        user(), reference, ScrutinyEditorPage.saving(report, id, input), options)
                     .map(saved -> open())
                 : new Outcome.Changed<>(report);
     return data.is("do", "submit")

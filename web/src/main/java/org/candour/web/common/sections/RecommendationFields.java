@@ -9,29 +9,23 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 
-/**
- * The section editor's list of recommendations: a box for each, and one in which to add more.
- *
- * @param suggested what the report's text offers for the list
- */
-public record RecommendationFields(List<String> saved, List<String> suggested) {
+/** The section editor's list of recommendations: a box for each, and one in which to add more. */
+public record RecommendationFields(List<String> saved) {
   /** The box for new ones. A form without it leaves the list alone. */
-  static final String NEW = "recommendations";
+  public static final String NEW = "recommendations";
 
   static final String ITEM = ReportEvent.ReportSectionSaved.RECOMMENDATION;
 
   /** Any further suggestions share one box. */
   private static final int MOST_BOXES = 50;
 
-  private static final String REMOVE = "remove";
-
   /** Marks a form whose boxes hold suggestions that have not been saved. */
   private static final String UNCONFIRMED = "unconfirmed";
 
   /** Returns the list to save. */
-  public static Optional<List<String>> typed(FormData data) {
+  static Optional<List<String>> typed(FormData data) {
     return data.fields().containsKey(NEW)
-        ? Optional.of(joined(boxes(data), added(data)))
+        ? Optional.of(Stream.concat(boxes(data).stream(), added(data).stream()).toList())
         : Optional.empty();
   }
 
@@ -47,14 +41,10 @@ public record RecommendationFields(List<String> saved, List<String> suggested) {
   }
 
   /** Returns the form to show instead of saving, if there is a split for the author to confirm. */
-  Optional<FormData> toConfirm(FormData data) {
-    boolean suggest = data.is("do", "suggest");
-    boolean stillChecking = data.is(UNCONFIRMED, "yes") && !data.text(REMOVE).isEmpty();
+  static Optional<FormData> toConfirm(FormData data) {
     return typed(data)
-        .filter(items -> suggest || stillChecking || added(data).size() > 1)
-        .map(
-            items ->
-                showing(data, suggest ? joined(items, suggested) : items).with(UNCONFIRMED, "yes"));
+        .filter(items -> added(data).size() > 1)
+        .map(items -> showing(data, items).with(UNCONFIRMED, "yes"));
   }
 
   FormData withSaved(FormData data) {
@@ -67,7 +57,7 @@ public record RecommendationFields(List<String> saved, List<String> suggested) {
   }
 
   private static FormData showing(FormData data, List<String> items) {
-    FormData form = data.with(NEW, "").with(REMOVE, "").with(UNCONFIRMED, "");
+    FormData form = data.with(NEW, "").with(UNCONFIRMED, "");
     form.fields().keySet().removeIf(name -> name.startsWith(ITEM));
     for (int index = 0; index < items.size(); index++) {
       form.fields().putSingle(ITEM + (index + 1), items.get(index));
@@ -76,11 +66,7 @@ public record RecommendationFields(List<String> saved, List<String> suggested) {
   }
 
   private static List<String> boxes(FormData data) {
-    return names(data)
-        .filter(name -> !data.is(REMOVE, name))
-        .map(name -> words(data, name))
-        .filter(item -> !item.isEmpty())
-        .toList();
+    return names(data).map(name -> words(data, name)).filter(item -> !item.isEmpty()).toList();
   }
 
   private static List<String> added(FormData data) {
@@ -98,9 +84,5 @@ public record RecommendationFields(List<String> saved, List<String> suggested) {
     return ReportText.entered(data.verbatim(name), ReportText.Format.PLAIN)
         .asPlain()
         .replace("\t", " | ");
-  }
-
-  private static List<String> joined(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

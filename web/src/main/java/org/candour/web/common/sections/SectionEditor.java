@@ -1,5 +1,6 @@
 package org.candour.web.common.sections;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public record SectionEditor(
     Map<String, String> destinations,
     ChallengeList challenges,
     Optional<RecommendationFields> recommendations) {
+
+  /** The value of the button that opens the next section that is left. */
+  static final String NEXT = "next";
 
   private static final String SECTION = "section-";
 
@@ -82,7 +86,7 @@ public record SectionEditor(
   /** A line of the outline. */
   public record Entry(String id, String heading, List<SectionGap> gaps) {
 
-    private static final int LONGEST_MARK = 60;
+    private static final int LONGEST_MARK = 80;
 
     private Entry challenged() {
       return new Entry(
@@ -92,23 +96,38 @@ public record SectionEditor(
               .toList());
     }
 
-    /** Returns its first gap if that fits under the heading; empty if it has none. */
+    /** Whether it stops the report from being sent. */
+    public boolean isLeft() {
+      return gaps.stream().anyMatch(SectionGap::blocking);
+    }
+
+    private Optional<SectionGap> marked() {
+      return gaps.stream().min(Comparator.comparing(gap -> !gap.blocking()));
+    }
+
+    /** Returns the gap that matters most, in a few words; empty if it has none. */
     public String mark() {
-      String first = gaps.isEmpty() ? "" : gaps.get(0).text();
-      return first.length() > LONGEST_MARK ? "Needs checking" : first;
+      String text =
+          marked()
+              .map(gap -> gap.equals(SectionGap.unwritten(false)) ? "Optional" : gap.text())
+              .orElse("");
+      return text.length() <= LONGEST_MARK ? text : isLeft() ? "To correct" : "Has a note";
     }
 
     /** Returns the gaps that the outline does not show. */
     public List<SectionGap> unmarked() {
-      return gaps.stream().filter(gap -> !gap.text().equals(mark())).toList();
+      return gaps.stream()
+          .filter(gap -> !gap.text().equals(mark()) && !gap.equals(SectionGap.unwritten(false)))
+          .toList();
     }
   }
 
   /**
    * The section that is open.
    *
-   * @param savedBy who last saved it, and when; empty if no one has
-   * @param passages what is shown of it besides the text box
+   * @param writable whether it has a box for its text
+   * @param unconfirmed whether continuing saves its words even if the user has not changed them
+   * @param passages what is shown of it besides the boxes
    */
   public record Open(
       String id,
@@ -116,43 +135,75 @@ public record SectionEditor(
       String hint,
       String text,
       long revision,
-      String savedBy,
       boolean writable,
+      boolean unconfirmed,
       List<PassageView> passages,
       List<Answer> answers) {
-    /** Creates a section that asks no questions. */
+    /** Creates a section that asks no questions, and has nothing to confirm. */
     public Open(
         String id,
         String heading,
         String hint,
         String text,
         long revision,
-        String savedBy,
         boolean writable,
         List<PassageView> passages) {
-      this(id, heading, hint, text, revision, savedBy, writable, passages, List.of());
+      this(id, heading, hint, text, revision, writable, false, passages, List.of());
+    }
+
+    public boolean asksQuestions() {
+      return answers.stream().anyMatch(answer -> !answer.listed());
     }
   }
 
-  /** A question of the open section, with the name of its control and its saved text. */
-  public record Answer(String name, String label, String hint, boolean optional, String text) {}
+  /**
+   * A question of the open section, with the name of its control and its text.
+   *
+   * @param listed whether the list of recommendations answers it
+   */
+  public record Answer(
+      String name, String label, String hint, boolean optional, String text, boolean listed) {
+    /** Whether it needs its own box. One that the list answers has one only for earlier words. */
+    public boolean needsBox() {
+      return !listed || !text.isEmpty();
+    }
+  }
 
   /**
    * A passage that can be quoted.
    *
    * @param suggested whether it is shown at once, rather than with the rest of the record
+   * @param box the name of the control for the question that it answers; may be empty
    */
   public record Source(
-      String id, String from, String about, String text, String quotation, boolean suggested) {}
+      String id,
+      String from,
+      String about,
+      String text,
+      String quotation,
+      boolean suggested,
+      String box) {
+    public Source(
+        String id, String from, String about, String text, String quotation, boolean suggested) {
+      this(id, from, about, text, quotation, suggested, "");
+    }
+  }
 
-  /** Returns the id of the section to open first: one that stops sending, or else has a gap. */
-  public static String firstGap(List<Entry> outline) {
-    return outline.stream()
-        .filter(entry -> entry.gaps().stream().anyMatch(SectionGap::blocking))
+  /** Returns the id of the section to open first: one that is left, if there is one. */
+  public static String firstLeft(List<Entry> outline) {
+    return outline.stream().filter(Entry::isLeft).findFirst().orElse(outline.get(0)).id();
+  }
+
+  /** Returns the name of the control that takes a quotation or an error that has no other. */
+  String firstBox() {
+    return section.answers().stream()
+        .filter(answer -> !section.writable() && answer.needsBox())
+        .map(Answer::name)
         .findFirst()
-        .or(() -> outline.stream().filter(entry -> !entry.gaps().isEmpty()).findFirst())
-        .orElse(outline.get(0))
-        .id();
+        .orElse(
+            section.writable() || recommendations.isEmpty()
+                ? SectionInput.TEXT
+                : RecommendationFields.NEW);
   }
 
   /** Returns the URL of the editor with this section open, which its form posts to. */
@@ -174,36 +225,25 @@ public record SectionEditor(
 
   public boolean isQuoted(Source source) {
     return section.text().contains(source.quotation())
+        || section.answers().stream().anyMatch(answer -> answer.text().contains(source.quotation()))
         || recommendations.filter(list -> list.saved().contains(source.quotation())).isPresent();
   }
 
-  public boolean hasGaps() {
-    return isChallengedAsAWhole() || outline.stream().anyMatch(entry -> !entry.gaps().isEmpty());
+  public long sectionsLeft() {
+    return outline.stream().filter(Entry::isLeft).count();
   }
 
-  /** Counts the gaps that stop the report from being sent, or those that do not. */
-  public long countGaps(boolean blocking) {
-    return outline.stream()
-        .flatMap(entry -> entry.gaps().stream())
-        .filter(gap -> gap.blocking() == blocking)
-        .count();
-  }
-
-  public boolean hasOtherGap() {
-    return nextGap().isPresent();
-  }
-
-  /** Returns the URL of the next section with a gap, or else of this one. */
-  public String nextGapUrl() {
-    return nextGap().map(entry -> url(entry.id())).orElse(url());
+  /** Whether its sections and challenges let it be sent. */
+  public boolean isFinished() {
+    return sectionsLeft() == 0 && !isChallengedAsAWhole();
   }
 
   /** Looks after the open section, and then from the start. */
-  private Optional<Entry> nextGap() {
+  private Optional<Entry> nextLeft() {
     int open = outline.stream().map(Entry::id).toList().indexOf(section.id());
     return IntStream.range(1, outline.size())
         .mapToObj(step -> outline.get((open + step) % outline.size()))
-        .filter(entry -> !entry.gaps().isEmpty())
+        .filter(Entry::isLeft)
         .findFirst();
   }
 
@@ -211,7 +251,7 @@ public record SectionEditor(
   String destination(String button) {
     return switch (button) {
       case "preview" -> reportUrl + "?preview=true";
-      case "gap" -> nextGapUrl();
+      case NEXT -> nextLeft().map(entry -> url(entry.id())).orElse(url());
       default ->
           outline.stream()
               .filter(entry -> button.equals(SECTION + entry.id()))

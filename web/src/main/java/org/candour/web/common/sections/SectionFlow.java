@@ -1,21 +1,17 @@
 package org.candour.web.common.sections;
 
+import static org.candour.web.common.sections.SectionInput.ANSWER;
+import static org.candour.web.common.sections.SectionInput.TEXT;
+
 import jakarta.ws.rs.core.Response;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.sections.ReportText;
-import org.candour.domain.form.TextInput;
-import org.candour.domain.journal.HashChain;
-import org.candour.domain.journal.ReportEvent;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.challenges.ChallengeAnswerForm;
@@ -23,7 +19,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.common.form.QuestionControls;
 
 /**
  * The section editor's form. Every button first saves the text, if the user has changed it, so that
@@ -33,17 +28,13 @@ import org.candour.web.common.form.QuestionControls;
  */
 public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, FormPage> pages) {
 
-  private static final String TEXT = "text";
-  private static final String ANSWER = ReportEvent.ReportSectionSaved.ANSWER;
-  private static final String REVISION = "revision";
-
   /** A hash of the text that the form was opened with. */
   private static final String SHOWN = "shown";
 
-  /** Saves a section's Markdown, or drafts it from the record again if there is no text. */
+  /** Saves a section. */
   @FunctionalInterface
   public interface Saver<T> {
-    Outcome<T> save(Optional<String> text, long revision, CommandOptions options);
+    Outcome<T> save(SectionInput input, CommandOptions options);
   }
 
   /** Returns the editor's form, for a command that follows the save. */
@@ -58,6 +49,9 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   /** Saves the section, and goes where the button leads. */
   public Response submit(T report, FormData data, Saver<T> saver) {
     SectionEditor editor = editors.apply(report);
+    if (data.is("do", "add")) {
+      return submit(report, data, saver, (saved, current) -> form(saved).show(current));
+    }
     if (data.text("quote").isEmpty()) {
       return submit(report, data, saver, (saved, current) -> redirect(saved, data));
     }
@@ -66,43 +60,48 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
         .findFirst()
         .map(
             source ->
-                data.with(
-                    TEXT,
-                    (data.text(TEXT).isEmpty() ? "" : typed(data) + "\n\n") + source.quotation()))
-        .map(
-            quoted ->
                 submit(
                     report,
-                    quoted,
+                    quoting(editor, source, data),
                     saver,
                     (saved, current) -> PageResponses.redirectTo(editor.url())))
         .orElseGet(
             () ->
                 form(report)
                     .reject(
-                        data.with(TEXT, converted(data)),
+                        SectionInput.converted(data),
                         List.of(
                             FieldError.input(
                                 "", "That passage is no longer in the record. Select another"))));
   }
 
-  /**
-   * Saves the section, and continues with the report and the form as they then are. An author who
-   * was asked for a section can confirm its text without changing it.
-   */
+  /** Quotes into the box in use, which only a script can name, or else the one that it answers. */
+  private static FormData quoting(
+      SectionEditor editor, SectionEditor.Source source, FormData data) {
+    String box =
+        Stream.of(data.text("box"), source.box())
+            .filter(name -> !name.isEmpty() && data.fields().containsKey(name))
+            .findFirst()
+            .orElseGet(editor::firstBox);
+    return data.with(
+        box,
+        (data.text(box).isEmpty() ? "" : SectionInput.typed(data, box) + "\n\n")
+            + source.quotation());
+  }
+
+  /** Saves the section, and continues with the report and the form as they then are. */
   public Response submit(
       T report, FormData data, Saver<T> saver, BiFunction<T, FormData, Response> next) {
-    Optional<FormData> toConfirm =
-        editors.apply(report).recommendations().flatMap(list -> list.toConfirm(data));
+    SectionEditor editor = editors.apply(report);
+    FormData converted = SectionInput.converted(data);
+    Optional<FormData> toConfirm = RecommendationFields.toConfirm(converted);
     if (toConfirm.isPresent()) {
       return form(report).show(toConfirm.get());
     }
-    boolean redraft = data.is("do", "redraft");
-    if (!redraft && !isEdited(data) && !data.is("do", "confirm")) {
+    boolean confirms = continues(data) && editor.section().unconfirmed();
+    if (!confirms && !isEdited(data) && !data.is("do", "redraft")) {
       return next.apply(report, withSaved(report, data));
     }
-    Optional<String> text = redraft ? Optional.empty() : Optional.of(typed(data));
-    long revision = QuestionControls.numberOrZero(data.text(REVISION));
     return form(report)
         .refusals(
             reasons ->
@@ -118,14 +117,19 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
                                             field.startsWith(ANSWER)
                                                 || field.startsWith(RecommendationFields.ITEM)
                                                 || field.equals(RecommendationFields.NEW))
-                                    .orElse(TEXT)))
+                                    .orElseGet(editor::firstBox)))
                     .toList())
         .submit(
-            data.with(TEXT, converted(data)),
+            converted,
             // The revision makes a repeated save harmless, and the key is for the next command.
-            options -> saver.save(text, revision, options.withKey(Optional.empty())),
+            options -> saver.save(SectionInput.of(data), options.withKey(Optional.empty())),
             saved -> next.apply(saved, withSaved(saved, data)),
-            current -> conflict(current, data));
+            current -> conflict(current, converted));
+  }
+
+  /** Whether the user pressed “Save and continue”. */
+  public static boolean continues(FormData data) {
+    return data.is("go", SectionEditor.NEXT);
   }
 
   /** Whether the form holds an answer to a challenge, which {@link #answer} must handle first. */
@@ -161,7 +165,8 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
         });
   }
 
-  private Response redirect(T report, FormData data) {
+  /** Goes where the button leads. */
+  public Response redirect(T report, FormData data) {
     String destination = editors.apply(report).destination(data.text("go"));
     return isEdited(data) || !data.text("do").isEmpty()
         ? PageResponses.redirectTo(destination, FlashMessage.REPORT_SAVED)
@@ -172,16 +177,17 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   private Response conflict(T current, FormData data) {
     String message =
         "This section was saved in another tab or by someone else while you were editing it. Add anything you want to keep from that version to yours, then save again.";
-    FormData typed =
-        RecommendationFields.keeping(data, withSaved(current, data)).with(TEXT, converted(data));
-    for (Map.Entry<String, String> answer : answers(data).entrySet()) {
-      // A box that the user left empty takes the colleague's answer.
-      if (!answer.getValue().isEmpty()) {
-        typed = typed.with(ANSWER + answer.getKey(), answer.getValue());
+    FormData typed = RecommendationFields.keeping(data, withSaved(current, data));
+    for (String box : data.fields().keySet()) {
+      // An answer that the user left empty takes the colleague's.
+      if (box.equals(TEXT) || (box.startsWith(ANSWER) && !data.text(box).isEmpty())) {
+        typed = typed.with(box, data.verbatim(box));
       }
     }
     return form(current)
-        .conflict(typed.with("conflict", "yes"), List.of(FieldError.input(TEXT, message)));
+        .conflict(
+            typed.with("conflict", "yes"),
+            List.of(FieldError.input(editors.apply(current).firstBox(), message)));
   }
 
   private FormData withSaved(T report, FormData data) {
@@ -193,44 +199,17 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
             .map(list -> list.withSaved(data))
             .orElse(data)
             .with(TEXT, section.text())
-            .with(REVISION, Long.toString(section.revision()));
+            .with(SectionInput.REVISION, Long.toString(section.revision()));
     for (SectionEditor.Answer answer : section.answers()) {
-      saved = saved.with(answer.name(), answer.text());
+      if (answer.needsBox()) {
+        saved = saved.with(answer.name(), answer.text());
+      }
     }
-    return saved.with(SHOWN, hash(saved));
-  }
-
-  /** Returns the form's answers to the section's questions, in order of question id. */
-  public static Map<String, String> answers(FormData data) {
-    Map<String, String> answers = new TreeMap<>();
-    for (String name : data.fields().keySet()) {
-      ReportEvent.ReportSectionSaved.questionOf(name)
-          .ifPresent(question -> answers.put(question, ReportText.normalise(data.text(name))));
-    }
-    return answers;
-  }
-
-  /** Keeps every tab, since even the first or last may mark an empty cell. */
-  private static String typed(FormData data) {
-    return TextInput.tabulated(data.verbatim(TEXT));
-  }
-
-  /** A box that is shown again loses its tabs, so a pasted table is converted first. */
-  private static String converted(FormData data) {
-    return ReportText.entered(typed(data), ReportText.Format.MARKDOWN).source();
+    return saved.with(SHOWN, SectionInput.of(saved.with("do", "")).hash());
   }
 
   private static boolean isEdited(FormData data) {
-    return data.fields().containsKey(TEXT) && !data.is(SHOWN, hash(data));
-  }
-
-  private static String hash(FormData data) {
-    StringBuilder typed = new StringBuilder(ReportText.normalise(typed(data)));
-    answers(data).values().forEach(answer -> typed.append('\0').append(answer));
-    RecommendationFields.typed(data)
-        .orElse(List.of())
-        .forEach(item -> typed.append('\0').append(item));
-    byte[] text = typed.toString().getBytes(StandardCharsets.UTF_8);
-    return HexFormat.of().formatHex(HashChain.commitment(new byte[0], text));
+    SectionInput input = SectionInput.of(data);
+    return input.hasBoxes() && !data.is(SHOWN, input.hash());
   }
 }

@@ -16,14 +16,12 @@ import org.candour.web.common.sections.SectionEditor;
  * View model of the section editor for an annual or highlight report.
  *
  * @param authors who can be asked to write the open section; empty if the user cannot ask
- * @param awaitsReader whether the open section has been requested from the user
  */
 public record PeriodEditorPage(
     PeriodReportPage report,
     SectionEditor editor,
     PeriodReportPage.Section section,
-    List<Option> authors,
-    boolean awaitsReader) {
+    List<Option> authors) {
 
   public static PeriodEditorPage of(
       PeriodReportView report, String id, List<PeriodReportService.Author> authors) {
@@ -32,12 +30,13 @@ public record PeriodEditorPage(
         PeriodReportPage.of(report),
         editor(report, id),
         PeriodReportPage.section(report, section),
-        authors.stream().map(author -> new Option(author.person().value(), author.name())).toList(),
-        isRequestedFromReader(report, section));
+        authors.stream()
+            .map(author -> new Option(author.person().value(), author.name()))
+            .toList());
   }
 
   public PeriodEditorPage with(ChallengeList challenges) {
-    return new PeriodEditorPage(report, editor.with(challenges), section, authors, awaitsReader);
+    return new PeriodEditorPage(report, editor.with(challenges), section, authors);
   }
 
   /**
@@ -51,7 +50,7 @@ public record PeriodEditorPage(
         .filter(section -> isRequestedFromReader(report, section))
         .map(PeriodReportView.Section::id)
         .findFirst()
-        .orElseGet(() -> SectionEditor.firstGap(writable.isEmpty() ? all : writable));
+        .orElseGet(() -> SectionEditor.firstLeft(writable.isEmpty() ? all : writable));
   }
 
   private static boolean isRequestedFromReader(
@@ -82,9 +81,10 @@ public record PeriodEditorPage(
             section.template().hint().orElse(""),
             section.content().asMarkdown(),
             section.revision(),
-            section.writtenBy().orElse(""),
             section.canWrite(),
-            section.canWrite() ? List.of() : PassageView.of(section.printed(true))),
+            isRequestedFromReader(report, section),
+            section.canWrite() ? List.of() : PassageView.of(section.printed(true)),
+            List.of()),
         section.canWrite() ? sources(report, id) : List.of(),
         matter.isEmpty() ? Map.of() : Map.of("history", matter + "/history"));
   }

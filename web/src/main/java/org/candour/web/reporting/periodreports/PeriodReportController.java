@@ -230,11 +230,12 @@ public class PeriodReportController extends AbstractController {
   }
 
   private SectionFlow.Saver<PeriodReportView> saver(ReportKey key, String id) {
-    return (text, revision, options) ->
+    return (input, options) ->
         periodReportService.execute(
             user(),
             key,
-            new PeriodReportCommand.WriteSection(id, text.orElse(""), revision, true),
+            new PeriodReportCommand.WriteSection(
+                id, input.text().orElse(""), input.revision(), true),
             options);
   }
 

@@ -13,6 +13,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
@@ -40,9 +42,9 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
 import org.candour.web.common.sections.SectionFlow;
+import org.candour.web.common.sections.SectionInput;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a review's report, and handles editing it and signing it off. */
@@ -71,7 +73,7 @@ public class ReportController extends AbstractController {
     ReportView report = found.get();
     if (preview == null && ReportPage.stage(report) == ReportPage.Stage.EDIT) {
       return editor(
-              SectionEditor.firstGap(
+              SectionEditor.firstLeft(
                   SectionEditor.marked(
                       ReportEditorPage.outline(report), ReportPage.challenges(report))),
               done)
@@ -112,7 +114,14 @@ public class ReportController extends AbstractController {
     FormFlow flow = whole(report, null);
     return switch (data.text("do")) {
       case "submit" -> submit(flow, report, data);
-      case "check" -> check(flow, data, data.all("checked"), after -> url(after) + "?preview=true");
+      case "check" ->
+          check(
+              flow,
+              data,
+              data.all("checked"),
+              after ->
+                  PageResponses.redirectTo(
+                      url(after) + "?preview=true", FlashMessage.REPORT_CHECKED));
       case "sign-off" ->
           execute(flow, report, data, new ReportCommand.SignOffReport(review, submission));
       case "return" ->
@@ -157,16 +166,13 @@ public class ReportController extends AbstractController {
   }
 
   private Response check(
-      FormFlow flow, FormData data, List<String> sections, Function<ReportView, String> next) {
+      FormFlow flow, FormData data, List<String> sections, Function<ReportView, Response> next) {
     ReportCommand command =
         new ReportCommand.CheckReportText(
             review, sections, numberOrZero(data.text("record-version")));
     return flow.refusals(
             reasons -> reasons.stream().map(reason -> FieldError.of(reason, "")).toList())
-        .submit(
-            data,
-            options -> reportService.execute(user(), reference, command, options),
-            after -> PageResponses.redirectTo(next.apply(after), FlashMessage.REPORT_CHECKED));
+        .submit(data, options -> reportService.execute(user(), reference, command, options), next);
   }
 
   private static FlashMessage confirmation(ReportView report) {
@@ -222,34 +228,55 @@ public class ReportController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(@PathParam("section") String id, FormData data) {
     ReportView report = open();
-    require(report.section(id).isPresent());
+    ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
     SectionFlow<ReportView> editor = editor(id, null);
     SectionFlow.Saver<ReportView> saver =
-        (text, revision, options) -> {
-          Map<String, String> answers = SectionFlow.answers(data);
-          ReportCommand command =
-              new ReportCommand.SaveReportSection(
-                  review, id, text, revision, answers, true, RecommendationFields.typed(data));
-          return reportService.execute(user(), reference, command, options);
-        };
+        (input, options) ->
+            reportService.execute(
+                user(), reference, saving(section, input, data.is("do", "redraft")), options);
     if (SectionFlow.hasAnswer(data)) {
       return editor.answer(
           report, data, saver, new ChallengeAnswerForm(caseService, user(), reference), this::open);
     }
-    if (data.is("do", "check")) {
-      Function<ReportView, String> nextGap =
-          after -> ReportEditorPage.editor(after, id).nextGapUrl();
+    if (SectionFlow.continues(data)) {
       return editor.submit(
           report,
           data,
           saver,
-          (saved, form) -> check(editor.form(saved), form, List.of(id), nextGap));
+          (saved, form) ->
+              saved.canCheck() && saved.unchecked().sections().contains(id)
+                  ? check(
+                      editor.form(saved), form, List.of(id), after -> editor.redirect(after, data))
+                  : editor.redirect(saved, data));
+    }
+    if (data.is("do", "amend")) {
+      String recorded = section.recordedText().asMarkdown();
+      return editor.submit(
+          report,
+          data,
+          saver,
+          (saved, form) -> editor.form(saved).show(form.with(SectionInput.TEXT, recorded)));
     }
     if (data.is("do", "submit")) {
       return editor.submit(
           report, data, saver, (saved, form) -> submit(editor.form(saved), saved, form));
     }
     return editor.submit(report, data, saver);
+  }
+
+  private ReportCommand saving(ReportSection section, SectionInput input, boolean redraft) {
+    Map<String, String> answers = new HashMap<>(input.answers());
+    Optional<String> text = input.text();
+    if (redraft) {
+      section.questions().stream()
+          .filter(question -> !question.draft().isEmpty())
+          .forEach(question -> answers.put(question.id(), question.draft()));
+    } else if (text.isEmpty()) {
+      // Text that its author has emptied has no box, and stays empty.
+      text = section.edit().map(edit -> section.content().asMarkdown());
+    }
+    return new ReportCommand.SaveReportSection(
+        review, section.id(), text, input.revision(), answers, true, input.recommendations());
   }
 
   private String url(ReportView report) {

@@ -1,33 +1,35 @@
 package org.candour.web.reviews.reports;
 
 import jakarta.ws.rs.NotFoundException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
-import org.candour.domain.time.LondonTime;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
+import org.candour.web.common.sections.SectionInput;
 
 /**
  * View model of the section editor for a review's report.
  *
- * @param draft the text that the record gives, if it differs from the saved text
+ * @param draft the text that the record gives, if it differs from what the boxes hold
  * @param warning what saving does to a sign-off; empty if nothing
- * @param recommendations those in the open section that can become actions
- * @param suggested what the text offers as recommendations
- * @param listedIn the id of the section that holds the recommendations; empty if none does
+ * @param change why the open section has to be checked; empty if it does not
+ * @param amendable whether it prints the record's text without a box
  */
 public record ReportEditorPage(
     CaseHeader head,
@@ -36,41 +38,73 @@ public record ReportEditorPage(
     SectionEditor editor,
     String draft,
     String warning,
-    List<String> recommendations,
-    List<String> suggested,
-    String listedIn,
+    String change,
+    boolean amendable,
     SignOffPanel signOff,
     TextCheckPanel check) {
 
   public static ReportEditorPage of(ReportView report, String id) {
     CaseView view = report.caseView();
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
-    List<String> withoutActions =
-        ActionView.canManagePlan(view) ? report.recommendationsWithoutActions() : List.of();
+    TextCheckPanel check = TextCheckPanel.of(report);
     return new ReportEditorPage(
-        CaseHeader.of(view, "/report"),
+        CaseHeader.of(view, "/report/sections"),
         ReportSummary.of(view, report.review()).orElseThrow(),
         ReportPage.dueDate(report),
         editor(report, id),
-        section.draft().equals(section.text()) ? "" : section.draft(),
+        differsFromDraft(section) ? section.draft() : "",
         warning(report),
-        Stream.concat(section.recommendations().stream(), suggested(report, section).stream())
-            .filter(withoutActions::contains)
-            .toList(),
-        suggested(report, section),
-        report.template().sections().stream()
-            .filter(report.template()::listsRecommendations)
-            .map(ReportTemplate.Section::id)
-            .findFirst()
-            .orElse(""),
+        Optional.ofNullable(report.unchecked().needs().get(id)).map(check::describe).orElse(""),
+        !section.recordedText().isEmpty(),
         SignOffPanel.of(report),
-        TextCheckPanel.of(report));
+        check);
+  }
+
+  private static boolean differsFromDraft(ReportSection section) {
+    if (section.needsTextBox()) {
+      return !section.draft().equals(section.text());
+    }
+    return !section.recordedText().equals(section.besideAnswers())
+        || section.questions().stream()
+            .anyMatch(
+                question ->
+                    !question.draft().isEmpty()
+                        && !question.draft().equals(shown(section, question)));
   }
 
   static List<SectionEditor.Entry> outline(ReportView report) {
     return report.sections().stream()
-        .map(section -> new SectionEditor.Entry(section.id(), section.heading(), section.gaps()))
+        .map(
+            section ->
+                new SectionEditor.Entry(section.id(), section.heading(), marks(report, section)))
         .toList();
+  }
+
+  /** The boxes and the notice show which questions are open and what to check, so one mark does. */
+  private static List<SectionGap> marks(ReportView report, ReportSection section) {
+    List<SectionGap> marks = new ArrayList<>(section.gaps());
+    boolean toCheck = report.unchecked().gap(section.id()).filter(marks::remove).isPresent();
+    int toAnswer = 0;
+    for (ReportQuestion question : section.questions()) {
+      if (question.gap(section.recommendations()).filter(marks::remove).isPresent()
+          && question.required()) {
+        toCheck = true;
+        toAnswer += shown(section, question).isEmpty() ? 1 : 0;
+      }
+    }
+    if (toAnswer > 0) {
+      marks.remove(SectionGap.unwritten(true));
+      marks.add(0, new SectionGap(Plural.count(toAnswer, "question") + " to answer", true));
+    } else if (toCheck) {
+      marks.add(0, new SectionGap("To check", true));
+    }
+    return marks;
+  }
+
+  private static String shown(ReportSection section, ReportQuestion question) {
+    return section.offersDraftAnswers() && question.answer().isEmpty()
+        ? question.draft()
+        : question.answer();
   }
 
   static SectionEditor editor(ReportView report, String id) {
@@ -78,7 +112,11 @@ public record ReportEditorPage(
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
     String caseUrl = CaseHeader.url(view.caller(), view.reference());
     String url = ReportSummary.url(caseUrl, report.review().review());
-    Map<String, String> destinations = new HashMap<>(Map.of("actions", url + "/actions"));
+    Map<String, String> destinations = new HashMap<>();
+    boolean lists = report.template().listsRecommendations(section.template());
+    if (lists && ActionView.canManagePlan(view)) {
+      destinations.put("actions", url + "/actions");
+    }
     if (view.caller().canManageCases()) {
       destinations.put("history", caseUrl + "/history");
       if (section.template().shows().contains(ReportTemplate.Listing.FAMILY)) {
@@ -99,45 +137,38 @@ public record ReportEditorPage(
                     id,
                     section.heading(),
                     section.template().hint().orElse(""),
-                    section.content().asMarkdown(),
+                    section.needsTextBox() ? section.content().asMarkdown() : "",
                     section.revision(),
-                    section
-                        .edit()
-                        .map(act -> act.name() + ", " + LondonTime.format(act.at()))
-                        .orElse(""),
-                    report.canEdit(),
+                    report.canEdit() && section.needsTextBox(),
+                    section.offersDraftAnswers() && report.submission().isEmpty(),
                     PassageView.of(section.listed()),
                     section.questions().stream()
-                        .filter(ReportQuestion::needsBox)
-                        .map(ReportEditorPage::answer)
+                        .map(question -> answer(section, question))
                         .toList()),
-                report.sources().stream()
-                    .map(
-                        source ->
-                            new SectionEditor.Source(
-                                source.id(),
-                                source.from(),
-                                source.about(),
-                                source.text(),
-                                source.quotation(),
-                                source.suits(id)))
-                    .toList(),
+                report.sources().stream().map(source -> source(section, source)).toList(),
                 destinations)
             .with(ReportPage.challenges(report));
-    return report.template().listsRecommendations(section.template())
-        ? editor.listing(
-            new RecommendationFields(section.recommendations(), suggested(report, section)))
-        : editor;
+    return lists ? editor.listing(new RecommendationFields(section.recommendations())) : editor;
   }
 
-  /** The section that holds the list gathers the suggestions of all. */
-  private static List<String> suggested(ReportView report, ReportSection open) {
-    List<ReportSection> sections =
-        report.template().listsRecommendations(open.template()) ? report.sections() : List.of(open);
-    return sections.stream()
-        .flatMap(section -> report.suggestedRecommendations(section).stream())
-        .distinct()
-        .toList();
+  private static SectionEditor.Source source(ReportSection section, ReportSource source) {
+    boolean suggested = source.suits(section.id());
+    return new SectionEditor.Source(
+        source.id(),
+        source.from(),
+        suggested ? source.date() : source.about(),
+        source.text(),
+        source.quotation(),
+        suggested,
+        section.questions().stream()
+            .filter(question -> question.sources().contains(source.question()))
+            .map(
+                question ->
+                    question.listed()
+                        ? RecommendationFields.NEW
+                        : SectionInput.ANSWER + question.id())
+            .findFirst()
+            .orElse(""));
   }
 
   private static String warning(ReportView report) {
@@ -152,12 +183,16 @@ public record ReportEditorPage(
     };
   }
 
-  private static SectionEditor.Answer answer(ReportQuestion question) {
+  private static SectionEditor.Answer answer(ReportSection section, ReportQuestion question) {
     return new SectionEditor.Answer(
-        ReportEvent.ReportSectionSaved.ANSWER + question.id(),
+        SectionInput.ANSWER + question.id(),
         question.label(),
-        question.hint().orElse(""),
+        question
+            .hint()
+            .or(() -> section.template().hint().filter(hint -> section.questions().size() == 1))
+            .orElse(""),
         !question.required(),
-        question.answer());
+        shown(section, question),
+        question.listed());
   }
 }

@@ -14,7 +14,9 @@ import org.candour.domain.time.LondonTime;
 /**
  * View model of where a report is in its sign-off, and to whom it can be sent.
  *
+ * @param title names the signer, if there is only one
  * @param status a sentence on where the report is
+ * @param notable whether its writer needs the status: it is not simply a draft that they can send
  * @param absences a sentence for each signer who is away
  * @param usual those it can be sent to without a reason; empty if the user cannot send it now
  * @param standIns those it can be redirected to, starting with anyone who is covering
@@ -22,7 +24,9 @@ import org.candour.domain.time.LondonTime;
  * @param reader the user's own id
  */
 public record SignOffPanel(
+    String title,
     String status,
+    boolean notable,
     String requestedChanges,
     String redirectionReason,
     List<String> absences,
@@ -35,7 +39,14 @@ public record SignOffPanel(
     SignerChoice choice = report.signerChoice();
     boolean canSubmit = report.canSubmit();
     return new SignOffPanel(
+        choice.usual().size() == 1
+            ? "Sign-off by " + report.nameOf(choice.usual().get(0))
+            : "Sign-off",
         status(report),
+        !canSubmit
+            || choice.usual().isEmpty()
+            || report.status().signOffLapsed()
+            || report.submission().isPresent(),
         report.requestedChanges().orElse(""),
         report.redirectionReason().orElse(""),
         absences(report),

@@ -2,10 +2,11 @@ package org.candour.web.reviews.reports;
 
 import java.util.List;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.engine.cases.ReportTextChecks;
 import org.candour.engine.family.FamilyMember;
 
 /**
- * View model of the button that confirms that a report's text is still true.
+ * View model of the check that a report's text is still true.
  *
  * @param sections the ids of those that need a check
  * @param offered whether the user can check them now
@@ -23,5 +24,15 @@ public record TextCheckPanel(
             .filter(FamilyMember::hasDied)
             .map(subject -> subject.displayName() + " has died.")
             .toList());
+  }
+
+  /** Says why a section has to be checked. */
+  String describe(ReportTextChecks.Need need) {
+    String died = String.join(" ", deaths);
+    return switch (need) {
+      case COPIED -> died.isEmpty() ? "This section draws on the record." : died;
+      case FACTS_CHANGED -> died.isEmpty() ? "The details of the case have changed." : died;
+      case SOURCE_CHANGED -> "A source has changed.";
+    };
   }
 }

@@ -37,11 +37,15 @@ class SectionFlowTest {
     return new SectionEditor(
         "/report",
         List.of(
-            new SectionEditor.Entry("voice", "1. Voice", List.of(SectionGap.advice("Not written"))),
+            new SectionEditor.Entry(
+                "voice",
+                "1. Voice",
+                List.of(SectionGap.advice("A note"), SectionGap.unwritten(true))),
             new SectionEditor.Entry("facts", "2. Facts", List.of()),
-            new SectionEditor.Entry("agencies", "3. Agencies", List.of())),
-        new SectionEditor.Open("facts", "2. Facts", "", text, text.length(), "", true, List.of()),
-        List.of(new SectionEditor.Source("s", "School", "", "Tired.", "“Tired.” (School)", true)),
+            new SectionEditor.Entry(
+                "agencies", "3. Agencies", List.of(SectionGap.unwritten(false)))),
+        new SectionEditor.Open("facts", "2. Facts", "", text, text.length(), true, List.of()),
+        List.of(new SectionEditor.Source("s", "School", "", "Tired.", "School: Tired.", true)),
         Map.of());
   }
 
@@ -53,12 +57,12 @@ class SectionFlowTest {
     return FLOW.submit(
         current,
         data,
-        (text, revision, options) -> {
-          if (revision != current.length()) {
+        (input, options) -> {
+          if (input.revision() != current.length()) {
             return new Outcome.Changed<>(current);
           }
-          saved.add(text.orElseThrow());
-          return new Outcome.Done<>(text.orElseThrow());
+          saved.add(input.text().orElseThrow());
+          return new Outcome.Done<>(input.text().orElseThrow());
         });
   }
 
@@ -76,13 +80,64 @@ class SectionFlowTest {
   }
 
   @Test
-  void saves_before_it_goes_to_the_next_gap_or_quotes() {
+  void saves_before_it_goes_to_the_next_section_that_is_left_or_quotes() {
     FormData typed = opened("Old").with("text", "New");
 
-    assertThat(submit("Old", typed.with("go", "gap")).getLocation())
+    assertThat(submit("Old", typed.with("go", "next")).getLocation())
         .hasPath("/report/sections/voice");
     submit("Old", typed.with("quote", "s"));
-    assertThat(saved).containsExactly("New", "New\n\n“Tired.” (School)");
+    assertThat(saved).containsExactly("New", "New\n\nSchool: Tired.");
+  }
+
+  @Test
+  void gives_each_section_one_mark_and_counts_only_those_that_stop_sending() {
+    assertThat(editor("").outline())
+        .extracting(SectionEditor.Entry::mark)
+        .containsExactly("Not written", "", "Optional");
+    assertThat(editor("").sectionsLeft()).isOne();
+  }
+
+  @Test
+  void
+      saves_drafted_answers_only_on_continuing_and_quotes_into_the_box_in_use_or_the_one_answered() {
+    SectionEditor asking =
+        new SectionEditor(
+            "/report",
+            editor("").outline(),
+            new SectionEditor.Open(
+                "facts",
+                "2. Facts",
+                "",
+                "",
+                0,
+                false,
+                true,
+                List.of(),
+                List.of(
+                    new SectionEditor.Answer("report-answer-a", "A?", "", false, "Drafted", false),
+                    new SectionEditor.Answer("report-answer-b", "B?", "", false, "", false))),
+            List.of(
+                new SectionEditor.Source(
+                    "s", "School", "", "Tired.", "School: Tired.", true, "report-answer-b")),
+            Map.of());
+    SectionFlow<String> flow = new SectionFlow<>(report -> asking, FLOW.pages());
+    SectionFlow.Saver<String> saver =
+        (input, options) -> {
+          saved.add(input.text().orElse("") + input.answers());
+          return new Outcome.Done<>("");
+        };
+    FormData opened = formIn(flow.show("", FormData.empty()));
+
+    flow.submit("", opened.with("go", "preview"), saver);
+    flow.submit("", opened.with("go", "next"), saver);
+    flow.submit("", opened.with("quote", "s"), saver);
+    flow.submit("", opened.with("quote", "s").with("box", "report-answer-a"), saver);
+
+    assertThat(saved)
+        .containsExactly(
+            "{a=Drafted, b=}",
+            "{a=Drafted, b=School: Tired.}",
+            "{a=Drafted\n\nSchool: Tired., b=}");
   }
 
   @Test

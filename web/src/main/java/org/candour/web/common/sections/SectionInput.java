@@ -1,0 +1,77 @@
+package org.candour.web.common.sections;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.candour.application.common.sections.ReportText;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.HashChain;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.QuestionControls;
+
+/**
+ * What the section editor's boxes hold.
+ *
+ * @param text Markdown; empty if the form has no such box, or asks for the record's draft instead
+ * @param answers Markdown, by question id
+ * @param recommendations empty if the form has no list
+ * @param revision that of the section when the form was opened
+ */
+public record SectionInput(
+    Optional<String> text,
+    Map<String, String> answers,
+    Optional<List<String>> recommendations,
+    long revision) {
+
+  public static final String TEXT = "text";
+  public static final String ANSWER = ReportEvent.ReportSectionSaved.ANSWER;
+  static final String REVISION = "revision";
+
+  static SectionInput of(FormData data) {
+    Map<String, String> answers = new TreeMap<>();
+    data.after(ANSWER)
+        .forEach(question -> answers.put(question, markdown(data, ANSWER + question)));
+    boolean hasText = data.fields().containsKey(TEXT) && !data.is("do", "redraft");
+    return new SectionInput(
+        hasText ? Optional.of(typed(data, TEXT)) : Optional.empty(),
+        answers,
+        RecommendationFields.typed(data),
+        QuestionControls.numberOrZero(data.text(REVISION)));
+  }
+
+  /** Keeps every tab, since even the first or last may mark an empty cell. */
+  static String typed(FormData data, String box) {
+    return TextInput.tabulated(data.verbatim(box));
+  }
+
+  /** A box that is shown again loses its tabs, so a pasted table is converted first. */
+  static FormData converted(FormData data) {
+    FormData converted = data;
+    for (String box : data.fields().keySet()) {
+      if (box.equals(TEXT) || box.startsWith(ANSWER)) {
+        converted = converted.with(box, markdown(data, box));
+      }
+    }
+    return converted;
+  }
+
+  private static String markdown(FormData data, String box) {
+    return ReportText.entered(typed(data, box), ReportText.Format.MARKDOWN).source();
+  }
+
+  boolean hasBoxes() {
+    return text.isPresent() || !answers.isEmpty() || recommendations.isPresent();
+  }
+
+  String hash() {
+    StringBuilder typed = new StringBuilder(ReportText.normalise(text.orElse("")));
+    answers.values().forEach(answer -> typed.append('\0').append(answer));
+    recommendations.orElse(List.of()).forEach(item -> typed.append('\0').append(item));
+    byte[] bytes = typed.toString().getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().formatHex(HashChain.commitment(new byte[0], bytes));
+  }
+}
