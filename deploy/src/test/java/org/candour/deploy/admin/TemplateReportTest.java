@@ -110,8 +110,9 @@ class TemplateReportTest {
             reference,
             new ReportCommand.SaveReportSection(
                 REVIEW, "national-review", Optional.of("Not needed."), 0));
-    assertThat(render("editor.vm", written, ReportEditorPage.of(written, copied)))
-        .contains("No sections left", "Sign-off by Pat Lowe", "Send for sign-off");
+    assertThat(render("editor.vm", written, ReportEditorPage.of(written, "learning")))
+        .contains(
+            "Recommendation 1", "No sections left", "Sign-off by Pat Lowe", "Send for sign-off");
     long submission =
         execute(manager, reference, new ReportCommand.SubmitReport(REVIEW, Optional.empty()))
             .submission()

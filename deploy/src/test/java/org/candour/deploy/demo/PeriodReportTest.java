@@ -652,7 +652,7 @@ class PeriodReportTest {
   }
 
   @Test
-  void the_editor_opens_at_the_readers_own_section_and_folds_its_optional_gaps() {
+  void the_editor_opens_at_the_readers_own_section_and_counts_those_left() {
     ReportKey key = start(MK, "annual-safeguarding-report", "2009-04");
     TenantUser member = user("mk-together", "leon-baptiste");
     PeriodReportView report = view(member, key);
@@ -663,8 +663,8 @@ class PeriodReportTest {
                 report.caller(),
                 "periodreports/editor.vm",
                 PeriodEditorPage.of(report, first, List.of())))
-        .containsOnlyOnce("You can send without")
-        .containsPattern("without these \\d+ items</span></summary>");
+        .containsPattern("\\d+ sections left")
+        .doesNotContain("Send for approval");
 
     done(request(key, member, TODAY.plusDays(9)));
     assertThat(PeriodEditorPage.firstSection(view(member, key), ChallengeList.NONE))

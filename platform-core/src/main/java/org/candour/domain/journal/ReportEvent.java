@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Markup;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
@@ -38,6 +39,11 @@ public sealed interface ReportEvent extends JournalEvent {
     public static final String RECOMMENDATION = "report-recommendation-";
 
     public static final int MOST_RECOMMENDATIONS = 20;
+
+    /** Whether the section's answers take the place of what its draft would copy. */
+    public boolean replacesCopies() {
+      return !answers.containsKey(TEXT) && Markup.isDeclaredIn(answers);
+    }
 
     /** Returns the list that this entry saves; empty if it leaves the list as it was. */
     public Optional<List<Value>> savedRecommendations() {

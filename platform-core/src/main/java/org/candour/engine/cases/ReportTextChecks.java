@@ -132,6 +132,7 @@ public final class ReportTextChecks {
   private Optional<Long> lastChecked(String section, boolean copied) {
     Optional<Long> checked = Optional.empty();
     boolean edited = false;
+    boolean replaced = false;
     for (JournalEntry entry : caseFile.journal()) {
       if (!(entry.event() instanceof ReportEvent event)
           || !event.review().equals(review.review())) {
@@ -143,12 +144,13 @@ public final class ReportTextChecks {
       } else if (event instanceof ReportEvent.ReportSectionSaved saved
           && saved.section().equals(section)) {
         boolean hasText = saved.answers().containsKey(ReportEvent.ReportSectionSaved.TEXT);
-        if (copied && edited && !hasText) {
+        if (copied && !hasText && (edited || (replaced && !saved.replacesCopies()))) {
           checked = Optional.empty(); // drafting it again brings back what was edited out
         } else if (!copied && checked.isEmpty()) {
           checked = Optional.of(entry.sequence());
         }
         edited = hasText;
+        replaced = saved.replacesCopies();
       }
     }
     return checked;

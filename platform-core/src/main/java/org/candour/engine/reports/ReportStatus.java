@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Markup;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -164,14 +163,12 @@ public record ReportStatus(
         .map(Value::open);
   }
 
-  /**
-   * Whether a section's answers have taken the place of the text that it would copy from the
-   * record. Its latest entry then declares a format, but has no text.
-   */
+  /** Whether a section's answers have taken the place of what it would copy from the record. */
   public boolean answersReplaceCopies(String section) {
-    return savedText(section).isEmpty()
-        && edits.containsKey(section)
-        && Markup.isDeclaredIn(edits.get(section).event().answers());
+    JournalEntry edit = edits.get(section);
+    return edit != null
+        && edit.event() instanceof ReportEvent.ReportSectionSaved saved
+        && saved.replacesCopies();
   }
 
   /** Returns the sequence number of a section's latest edit, or 0 if it has none. */

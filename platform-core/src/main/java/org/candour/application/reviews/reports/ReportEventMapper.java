@@ -101,7 +101,7 @@ record ReportEventMapper(ReportView report) {
     Map<String, Value> answers = changedAnswers(command, section);
     boolean replaced = report.status().answersReplaceCopies(command.section());
     boolean replaces =
-        replaced || (command.markdown() && text.isEmpty() && !command.answers().isEmpty());
+        text.isPresent() ? replaced : command.markdown() && !command.answers().isEmpty();
     if (section.isPresent()) {
       ReportSection current = section.get();
       boolean sameText = text.map(before::equals).orElse(current.edit().isEmpty());

@@ -93,6 +93,15 @@ class ReportQuestionsTest {
 
     done(answerInEditor(""));
     assertThat(section().gaps()).extracting(SectionGap::text).contains("Not written");
+
+    at.check("manager");
+    done(
+        at.execute(
+            "manager",
+            new ReportCommand.SaveReportSection(
+                REVIEW, SECTION, Optional.empty(), section().revision())));
+    assertThat(section().text()).isEqualTo("Referral: A fall.");
+    assertThat(at.view("manager").unchecked().sections()).contains(SECTION);
   }
 
   private Outcome<ReportView> answerInEditor(String text) {

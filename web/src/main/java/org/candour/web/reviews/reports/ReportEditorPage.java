@@ -184,14 +184,13 @@ public record ReportEditorPage(
   }
 
   private static SectionEditor.Answer answer(ReportSection section, ReportQuestion question) {
+    boolean only = section.questions().size() == 1;
     return new SectionEditor.Answer(
         SectionInput.ANSWER + question.id(),
         question.label(),
-        question
-            .hint()
-            .or(() -> section.template().hint().filter(hint -> section.questions().size() == 1))
-            .orElse(""),
-        !question.required(),
+        question.hint().or(() -> section.template().hint().filter(hint -> only)).orElse(""),
+        // A section that is required needs its only question answered, unless it has other text.
+        !question.required() && !(only && section.recordedText().isEmpty()),
         shown(section, question),
         question.listed());
   }
