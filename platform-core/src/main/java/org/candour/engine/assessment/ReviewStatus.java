@@ -279,24 +279,6 @@ public record ReviewStatus(
     return Collections.max(days);
   }
 
-  /**
-   * Whether a step's outstanding returns have nothing left to inform: the review went on without
-   * them, and has no report still to send. They can be sent, but are no longer anyone's task.
-   */
-  public boolean hasNoUseFor(StepStatus returns) {
-    return returns.owedAfterDecision() && !awaitsReport();
-  }
-
-  private boolean awaitsReport() {
-    List<StepStatus> sending =
-        type.report().stream()
-            .flatMap(report -> report.sentAt().stream())
-            .flatMap(id -> step(id).stream())
-            .toList();
-    return sending.stream().noneMatch(status -> status.state() == StepStatus.State.MET)
-        && !sending.stream().allMatch(StepStatus::isDone);
-  }
-
   /** Returns the deadlines of all steps. */
   public List<StepDeadline> due() {
     List<StepDeadline> all = new ArrayList<>();

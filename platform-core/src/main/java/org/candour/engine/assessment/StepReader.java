@@ -131,8 +131,8 @@ public final class StepReader {
 
   /**
    * Keeps a step open while a requested return has neither arrived nor been closed, even after the
-   * decision or the end of the review. Other steps are read as if it were no longer needed, so it
-   * holds nothing up.
+   * decision, for as long as a report could still use it. Other steps are read as if it were no
+   * longer needed, so it holds nothing up.
    */
   private StepStatus keepingOwedReturns(StepStatus status) {
     if (status.state() != State.NOT_ASKED
@@ -140,7 +140,8 @@ public final class StepReader {
         || !(status.step() instanceof Step.Obligation duty)
         || !type.asksForReturn(duty)
         || duty.recurrence().isPresent()
-        || !duties.owed(duty)) {
+        || !duties.owed(duty)
+        || !awaitsReport()) {
       return status;
     }
     boolean requested =
@@ -151,6 +152,13 @@ public final class StepReader {
             .isPresent();
     StepStatus underlying = requested ? whileOpen(duty) : status;
     return underlying.state() == State.OPEN ? underlying.asOwedAfterDecision() : status;
+  }
+
+  private boolean awaitsReport() {
+    List<StepStatus> sending =
+        type.report().stream().flatMap(report -> report.sentAt().stream()).map(this::of).toList();
+    return sending.stream().noneMatch(status -> status.state() == State.MET)
+        && !sending.stream().allMatch(StepStatus::isDone);
   }
 
   /**

@@ -56,13 +56,13 @@ record AgencyTasks(
                             .filter(due -> due.responsibleParty().equals(agency.code()))
                             .toList()))
             .toList();
-    Optional<Task> proposed = firstProposal().map(proposal -> answerTo(proposal, answers));
-    if (review.hasNoUseFor(status)) {
-      return proposed.stream().toList();
-    }
+
     List<Task> tasks = new ArrayList<>(answers.stream().filter(this::isAsked).toList());
     Optional<Task> awaited =
-        proposed.or(() -> replaceConflictedContact(answers)).or(() -> replaceLeaver(answers));
+        firstProposal()
+            .map(proposal -> answerTo(proposal, answers))
+            .or(() -> replaceConflictedContact(answers))
+            .or(() -> replaceLeaver(answers));
     if (awaited.isPresent()) {
       tasks.add(awaited.get());
     } else if (tasks.size() < answers.size() && !review.type().isOfCase()) {

@@ -49,7 +49,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               base + "/steps#again"));
     }
     view.assessment().all().stream()
-        .flatMap(review -> review.steps().stream().filter(step -> !review.hasNoUseFor(step)))
+        .flatMap(review -> review.steps().stream())
         .flatMap(step -> step.due().stream())
         .filter(
             due ->
@@ -141,7 +141,10 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
   }
 
   private String missingContact(String agency) {
-    return respondents.getOrDefault(agency, Respondents.NONE).invitees().isEmpty()
+    if (!respondents.containsKey(agency)) {
+      return " has no contact who can sign in yet";
+    }
+    return respondents.get(agency).invitees().isEmpty()
         ? " has no contact"
         : ": the contact has not accepted their invitation yet";
   }

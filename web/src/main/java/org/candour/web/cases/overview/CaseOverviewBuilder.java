@@ -140,14 +140,7 @@ public record CaseOverviewBuilder(
                     ? step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET
                     : step.state() == StepStatus.State.OPEN
                         && progress.isInStage(step)
-                        && !isLeftBehind(step, review, progress));
-  }
-
-  private static boolean isLeftBehind(
-      StepStatus returns, ReviewStatus review, ReviewProgress progress) {
-    return returns.owedAfterDecision()
-        ? review.hasNoUseFor(returns)
-        : hasWorkAfter(returns, progress);
+                        && (step.owedAfterDecision() || !hasWorkAfter(step, progress)));
   }
 
   /** Whether something is recorded in a later stage than the step's. */
