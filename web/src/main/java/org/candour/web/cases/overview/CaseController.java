@@ -30,12 +30,14 @@ import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ManageCasePage;
 import org.candour.web.cases.TaskLinks;
+import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.cases.returns.ReturnsTab;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of a case: its overview, steps, facts and administration. */
@@ -163,7 +165,11 @@ public class CaseController extends AbstractController {
     CaseView view = openCase();
     return view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(new TaskLinks(view).url(review, step))
-        : CaseHeader.redirectToDeclarations(view.caller(), view);
+        : PageResponses.redirectTo(
+            DeclarationLinks.url(
+                view.caller(),
+                view.reference(),
+                CaseHeader.url(view.caller(), view.reference()) + Urls.of("task", review, step)));
   }
 
   private Response showSubpage(String template, String title, Function<CaseView, Record> page) {

@@ -29,6 +29,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
@@ -56,6 +57,7 @@ public class ActionController extends AbstractController {
       Control.date("by", "The due date").required("Enter the due date");
   private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
+  @Inject NextTask nextTask;
   @Inject ActionService actionService;
   @Inject CaseService caseService;
   @Inject AccessService accessService;
@@ -73,6 +75,10 @@ public class ActionController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData sent) {
+    return nextTask.after(user(), reference, () -> handle(sent));
+  }
+
+  private Response handle(FormData sent) {
     ActionView view = open();
     ActionStatus action = view.action();
     FormData data = sent.is("do", "change") ? sent : withOwnerAndDueDate(sent, action);
@@ -108,6 +114,10 @@ public class ActionController extends AbstractController {
   @Path("{form: measure|book|check}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response impact(@PathParam("form") String form, FormData data) {
+    return nextTask.after(user(), reference, () -> recordImpact(form, data));
+  }
+
+  private Response recordImpact(String form, FormData data) {
     CaseView view = openCase();
     ActionStatus action = actionToManage(view);
     ImpactCheckForms checks = new ImpactCheckForms(view, action);

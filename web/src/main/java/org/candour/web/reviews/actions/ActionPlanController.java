@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ActionPlanController extends AbstractController {
+
   @Inject ActionService actionService;
   @Inject LearningService learningService;
   @Inject CaseService caseService;

@@ -30,6 +30,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -56,6 +57,7 @@ public class ReportController extends AbstractController {
   private static final String REASON = "reason";
   private static final String CHAIR = "chair";
 
+  @Inject NextTask nextTask;
   @Inject ReportService reportService;
   @Inject CaseService caseService;
 
@@ -109,6 +111,10 @@ public class ReportController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
+    return nextTask.after(user(), reference, () -> handle(data));
+  }
+
+  private Response handle(FormData data) {
     ReportView report = open();
     long submission = numberOrZero(data.text("submission"));
     FormFlow flow = whole(report, null);
@@ -258,8 +264,12 @@ public class ReportController extends AbstractController {
           (saved, form) -> editor.form(saved).show(form.with(SectionInput.TEXT, recorded)));
     }
     if (data.is("do", "submit")) {
-      return editor.submit(
-          report, data, saver, (saved, form) -> submit(editor.form(saved), saved, form));
+      return nextTask.after(
+          user(),
+          reference,
+          () ->
+              editor.submit(
+                  report, data, saver, (saved, form) -> submit(editor.form(saved), saved, form)));
     }
     return editor.submit(report, data, saver);
   }
