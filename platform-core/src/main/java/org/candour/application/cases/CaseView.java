@@ -20,6 +20,7 @@ import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
@@ -271,6 +272,15 @@ public record CaseView(
   /** Returns whether the viewer can only report the offered action, rather than take it. */
   public boolean isReportOnly(String review, Offer offer) {
     return permissions.reportOnly().contains(new AssignedTask(review, offer.step(), offer.act()));
+  }
+
+  /**
+   * Names the owner of a duty that the viewer can only report. Empty if they can do it themselves.
+   */
+  public String onlyDoneBy(String review, Step duty) {
+    return permissions.reportOnly().contains(new AssignedTask(review, duty.id(), Offer.Act.DO))
+        ? duty.owner().displayText()
+        : "";
   }
 
   /** Whether the offer is to book a meeting, and the viewer can do so now. */

@@ -31,7 +31,7 @@ record AppointReviewerForm(ReviewerSelection selection) {
       List<String> unmetCriteria,
       boolean needsReason,
       List<Question> questions,
-      String decidedBy) {}
+      String onlyBy) {}
 
   FormFlow flow() {
     return FormFlow.of(this::page)
@@ -96,6 +96,9 @@ record AppointReviewerForm(ReviewerSelection selection) {
             questions().stream()
                 .map(question -> Question.of(question, form.data(), form.errors()))
                 .toList(),
-            selection.review().step().owner().displayText()));
+            selection
+                .view()
+                .caseView()
+                .onlyDoneBy(selection.review().id(), selection.review().step())));
   }
 }

@@ -33,12 +33,18 @@ record ContactLogForms(ContactsView view, Contact person) {
       required(ContactFields.PROMISE_FIELD).map(Value::displayText);
   private static final Control<Value> BY = required(question("by", "Due date", FieldKind.DAY));
 
-  public record View(FormFrame frame, String person, String safetyWarning, List<Option> outcomes) {}
+  public record View(
+      FormFrame frame, String person, String safetyWarning, List<Option> outcomes, String onlyBy) {}
 
   FormFlow stepFlow(ContactsView.StepProgress step) {
     String heading = step.status().step().taskName();
     return FormFlow.of(
-            form -> page("contacts/step.vm", heading, ContactUrls.step(view, person, step)))
+            form ->
+                page(
+                    "contacts/step.vm",
+                    heading,
+                    ContactUrls.step(view, person, step),
+                    view.caseView().onlyDoneBy(step.review().review(), step.status().step())))
         .controls(OUTCOME, STEP_NOTE)
         .acceptingPastEvent();
   }
@@ -74,6 +80,10 @@ record ContactLogForms(ContactsView view, Contact person) {
   }
 
   private FormPage page(String template, String heading, String action) {
+    return page(template, heading, action, "");
+  }
+
+  private FormPage page(String template, String heading, String action, String onlyBy) {
     return new FormPage(
         template,
         CaseHeader.subpage(view.caseView(), heading),
@@ -81,6 +91,7 @@ record ContactLogForms(ContactsView view, Contact person) {
             new FormFrame(CaseHeader.name(view.caseView()), heading, action, back()),
             ContactLine.title(person),
             person.detail(ContactFields.SAFETY_WARNING).orElse(""),
-            ContactFields.OUTCOME_FIELD.options()));
+            ContactFields.OUTCOME_FIELD.options(),
+            onlyBy));
   }
 }

@@ -87,11 +87,11 @@ class ReviewFormTemplatesTest {
             true,
             "questions",
             List.of(),
-            "decidedBy",
+            "onlyBy",
             "the chair");
 
     assertThat(render("commission/appoint.vm", view))
-        .contains("Independent? No", "answer-reason", "made by the chair.");
+        .contains("Independent? No", "answer-reason", "Only the chair can do this.");
   }
 
   @Test
