@@ -44,7 +44,7 @@ public enum FlashMessage {
   AUDIT_QUESTIONS("The questions have been saved."),
   AUDIT_SUBJECT("The subject has been saved."),
   AUDIT_SUBJECT_REMOVED("The subject has been removed from the audit."),
-  AUDIT_FORM_SAVED("Your answers have been saved. They have not been sent."),
+  ANSWERS_SAVED("Your answers have been saved. They have not been sent."),
   AUDIT_FORM_SENT("The form has been sent."),
   AUDIT_MODERATED("The moderated grades have been saved. The organisation can see them."),
   AUDIT_CONCERN("The concern has been raised with the audit lead and the business unit."),

@@ -78,7 +78,7 @@ public class AuditFormController extends AbstractController {
                                 false),
                             options),
                     next,
-                    sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED));
+                    sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.ANSWERS_SAVED));
   }
 
   private FormFlow answerFlow(AuditFormView view) {

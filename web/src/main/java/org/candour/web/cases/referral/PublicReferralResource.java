@@ -38,6 +38,8 @@ import org.candour.http.RateLimiter;
 import org.candour.http.ServiceCookie;
 import org.candour.http.SessionCookie;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.PublicFrame;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.Urls;
@@ -87,9 +89,22 @@ public class PublicReferralResource extends AbstractController {
       @PathParam("draft") String draft,
       @PathParam("section") String section,
       @QueryParam("errors") boolean errors,
-      @QueryParam("stage") @DefaultValue("") String stage) {
+      @QueryParam("stage") @DefaultValue("") String stage,
+      @QueryParam("done") @Nullable String done) {
     return respond(
-        type, draft, FormData.empty(), (channel, journey) -> journey.show(section, errors, stage));
+        type,
+        draft,
+        FormData.empty(),
+        (channel, journey) -> confirming(journey.show(section, errors, stage), done));
+  }
+
+  /** A public page is rendered here, before the filter that adds flash messages could see it. */
+  private static Response confirming(Response response, @Nullable String done) {
+    return response.getEntity() instanceof PageModel page
+        ? Response.fromResponse(response)
+            .entity(page.withBanner(FlashMessage.textFor(done)))
+            .build()
+        : response;
   }
 
   @POST

@@ -24,6 +24,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.http.RateLimit;
 import org.candour.web.cases.links.CaseLinkControls;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FailureReasons;
@@ -191,8 +192,10 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
 
   private Response follow(ReferralNavigation navigation, String button, ReferralStep step) {
     String start = channel.startUrl() + "?from=" + blank.type().id() + "/" + id;
-    return PageResponses.redirectTo(
-        navigation.follow(button, step).map(page -> url() + "/" + page).orElse(start));
+    String next = navigation.follow(button, step).map(page -> url() + "/" + page).orElse(start);
+    return button.equals(step.slug())
+        ? PageResponses.redirectTo(next, FlashMessage.ANSWERS_SAVED)
+        : PageResponses.redirectTo(next);
   }
 
   /** Holds any file that was selected, whichever button was pressed. */

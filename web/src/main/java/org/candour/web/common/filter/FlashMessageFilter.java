@@ -11,10 +11,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.ext.Provider;
 import java.net.URI;
-import java.util.HashMap;
-import java.util.Map;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.Page;
 import org.candour.web.common.PageModel;
 
 /**
@@ -40,12 +37,8 @@ public class FlashMessageFilter implements ContainerResponseFilter {
           UriBuilder.fromUri(next).fragment(null).replaceQueryParam(PARAMETER, code).build();
       response.getHeaders().putSingle(HttpHeaders.LOCATION, confirming);
     } else if (response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL
-        && response.getEntity() instanceof PageModel model
-        && model.variables().get("page") instanceof Page layout
-        && layout.banner().isEmpty()) {
-      Map<String, Object> variables = new HashMap<>(model.variables());
-      variables.put("page", layout.withBanner(text));
-      response.setEntity(new PageModel(model.template(), variables));
+        && response.getEntity() instanceof PageModel model) {
+      response.setEntity(model.withBanner(text));
     }
   }
 }
