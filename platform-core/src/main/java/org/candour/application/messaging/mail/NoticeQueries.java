@@ -57,6 +57,17 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
     return review.type().mails(step.id()).notice().orElse(step.doneName());
   }
 
+  /**
+   * Whether a notice's queued emails should still go. If it also has recipients outside the
+   * service, recording the step says that those were told, and does not take the emails' place.
+   */
+  static boolean isStillToSend(StepStatus status) {
+    return !status.isDone()
+        || (status.state() == StepStatus.State.MET
+            && status.step() instanceof Step.Obligation duty
+            && duty.recipients().stream().anyMatch(Owner.Outside.class::isInstance));
+  }
+
   /** Returns a partnership's notice rows that have not yet been settled. */
   public static List<OutboxRow> unsettled(MailEnqueuer context) {
     return context

@@ -63,7 +63,7 @@ record PolicyRecipientMailRenderer(
     return MailItem.Link.to(text, "cases", reference);
   }
 
-  /** Words a notice only while the step is outstanding and the person is still a recipient. */
+  /** Words a notice only while it is still to be sent and the person is still a recipient. */
   private Optional<MailItem> notice() {
     ReviewStepKey key = NoticeQueries.step(row);
     return loaded
@@ -73,7 +73,7 @@ record PolicyRecipientMailRenderer(
             review ->
                 review
                     .step(key.step())
-                    .filter(step -> !step.isDone() && isRecipient(review, step))
+                    .filter(step -> NoticeQueries.isStillToSend(step) && isRecipient(review, step))
                     .map(step -> notice(review, step.step())));
   }
 

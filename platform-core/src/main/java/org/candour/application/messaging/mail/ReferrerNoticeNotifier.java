@@ -80,7 +80,7 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
     Optional<Step> due =
         review
             .flatMap(status -> status.step(key.step()))
-            .filter(step -> !step.isDone())
+            .filter(NoticeQueries::isStillToSend)
             .map(StepStatus::step);
     if (!(due.orElse(null) instanceof Step.Obligation duty)) {
       return Optional.empty();

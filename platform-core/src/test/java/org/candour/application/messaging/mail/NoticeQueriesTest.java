@@ -331,6 +331,15 @@ class NoticeQueriesTest {
   }
 
   @Test
+  void is_still_emailed_if_telling_the_others_is_recorded_first(TestStore db) {
+    Fixture told = Fixture.of(db, List.of("director"), PANEL, new Owner.Outside("the family"));
+    done(told.sends(NOW));
+    done(told.does("manager", NOW, GIVEN));
+
+    assertThat(told.deliver(minutes(1))).hasSize(1);
+  }
+
+  @Test
   void that_was_given_by_hand_meanwhile_is_not_recorded_again(TestStore db) {
     Fixture told = Fixture.of(db, List.of("director", "nurse", "inspector"), PANEL);
     done(told.sends(NOW));
