@@ -26,7 +26,6 @@
         present-safety: Zain is in the burns unit and will not be discharged until a safety plan is agreed for him and his sister.
         parallel-proceedings: A joint police and social care investigation is under way.
         safeguarding-lead: Designated safeguarding lead of the school
-        lead-agrees: true
 
 - what: scoping is under way and the meeting is set
   lines:
@@ -54,15 +53,14 @@
         present-safety: Her brother Harvey is in foster care.
         parallel-proceedings: The police have begun a homicide investigation. The inquest is adjourned.
         safeguarding-lead: Safeguarding lead, public protection unit
-        lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-6 14:00 }
     - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [dudley-council, icb, west-midlands-police] }
     - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-5 10:00 }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-2 13:00, answers: { basic-facts: "Two calls to the home in the last year, both for shouting.", involvement: Officers did not record seeing Ruby or her brother on either visit., records-secured: true, records-keeper: Records manager } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-1 10:00, answers: { basic-facts: A child in need plan had ended three months before., involvement: A social worker called every fortnight until then., records-secured: true, records-keeper: "Head of service, quality assurance" } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-2 13:00, answers: { involvement: "Two calls to the home in the last year, both for shouting. Officers did not record seeing Ruby or her brother on either visit.", records-secured: true, records-keeper: Records manager } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-1 10:00, answers: { involvement: "A child in need plan had ended three months before. A social worker called every fortnight until then.", records-secured: true, records-keeper: "Head of service, quality assurance" } }
     - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T+4 09:30, mode: remote }
     - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review }
 
@@ -90,16 +88,15 @@
         present-safety: Tyler has moved to a specialist placement and has a safety plan.
         parallel-proceedings: The police are investigating two adults for exploitation.
         safeguarding-lead: Named nurse for safeguarding
-        lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-16 12:00 }
     - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [dudley-council, icb, west-midlands-police] }
     - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-16 15:00 }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-13 10:00, answers: { basic-facts: "Tyler had missed two health assessments.", involvement: A nurse for children in care saw him twice a year., records-secured: true, records-keeper: Records lead } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-12 10:00, answers: { basic-facts: "Tyler went missing forty times in ten months.", involvement: A social worker saw him every month., records-secured: true, records-keeper: Children's records } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-10 16:00, answers: { basic-facts: "Thirty-one missing reports, and two return-home interviews.", involvement: A different officer dealt with each report., records-secured: true, records-keeper: Records manager } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-13 10:00, answers: { involvement: "Tyler had missed two health assessments. A nurse for children in care saw him twice a year.", records-secured: true, records-keeper: Records lead } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-12 10:00, answers: { involvement: "Tyler went missing forty times in ten months. A social worker saw him every month.", records-secured: true, records-keeper: Children's records } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-10 16:00, answers: { involvement: "Thirty-one missing reports, and two return-home interviews. A different officer dealt with each report.", records-secured: true, records-keeper: Records manager } }
     - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T-8 13:00, mode: remote, basis: report, happened: T-15 09:00 }
     - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review, basis: report, happened: T-15 09:05 }
     - { by: angela-dunn, at: meeting, do: arrive, person: marie-lennox, as: member, mode: remote, seat: local-authority, basis: report, happened: T-8 13:00 }
@@ -147,15 +144,14 @@
         present-safety: Maisie and her brother Logan are with foster carers, and she is gaining weight.
         parallel-proceedings: Care proceedings have begun in the family court.
         safeguarding-lead: Named nurse for safeguarding
-        lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-13 12:00 }
     - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [dudley-council, icb, west-midlands-police] }
     - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-12 10:00 }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-9 10:00, answers: { basic-facts: Maisie was not brought to five appointments., involvement: Three services each discharged her without telling the health visitor., records-secured: true, records-keeper: Records lead } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-8 10:00, answers: { basic-facts: An early help plan closed eight months ago., involvement: The plan closed because Kirsty withdrew her consent. Health services were not consulted., records-secured: true, records-keeper: Children's records } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-9 10:00, answers: { involvement: "Maisie was not brought to five appointments. Three services each discharged her without telling the health visitor.", records-secured: true, records-keeper: Records lead } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-8 10:00, answers: { involvement: "An early help plan closed eight months ago. The plan closed because Kirsty withdrew her consent. Health services were not consulted.", records-secured: true, records-keeper: Children's records } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: not-involved, basis: report, happened: T-8 15:00 }
     - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T-2 10:00, mode: remote, basis: report, happened: T-12 11:00 }
     - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review, basis: report, happened: T-12 11:05 }
@@ -173,7 +169,7 @@
       answers:
         immediate-danger: false
         reasons: The criteria are met. Maisie was seriously harmed by neglect while known to several services.
-    - { by: angela-dunn, report section: what-happened, review: review-1, answers: { facts-reviewed: "Maisie was admitted to hospital severely underweight and with untreated tooth decay. She weighed 10 kg. No professional had seen her for eight months, although three services had recorded missed appointments." } }
+    - { by: angela-dunn, report section: what-happened, review: review-1, text: "Maisie was admitted to hospital severely underweight and with untreated tooth decay. She weighed 10 kg. No professional had seen her for eight months, although three services had recorded missed appointments." }
     - { by: angela-dunn, report section: immediate-safety, review: review-1, answers: { immediate-action: "Maisie and Logan are with foster carers under interim care orders, and Maisie is gaining weight. Logan has had a medical examination. No further action is needed now." } }
     - { by: angela-dunn, report section: local-review, review: review-1, text: The criteria are met., answers: { improvement-potential: "A review could show how missed appointments are shared between services, and what happens when a parent withdraws from early help." } }
     - { by: angela-dunn, report section: daily-life, review: review-1, text: "Maisie has few words, and spent most days at home. Logan told his teacher that he gave her his packed lunch. Her speech delay made it harder for her to be heard." }
@@ -235,7 +231,6 @@
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true }, basis: report, happened: T-30 10:00 }
     - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true }, basis: report, happened: T-30 10:00 }
-    - { by: angela-dunn, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-25 11:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-33 14:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-12 14:00 }
     - { by: celia-norris, attach: Overview report Adult D.docx, review: review-1, step: draft-report, document: review-report, says: ["4.2 District nurses were turned away four times.", "6.1 No agency assessed capacity."] }
@@ -299,7 +294,6 @@
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true }, basis: report, happened: T-55 10:00 }
     - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true }, basis: report, happened: T-55 10:00 }
-    - { by: angela-dunn, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-50 11:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-58 14:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-36 14:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-15 14:00 }

@@ -75,8 +75,8 @@
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-10 10:30 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-10 15:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-3 14:00, answers: { basic-facts: "Neglect was known for three years.", involvement: "A family support worker visited weekly.", summary-learning: "Repeated: homes without a working smoke alarm.", summary-action: "Alarms are now checked on each first visit.", summary-recommendations: "Ask the fire service to visit families on neglect plans." } }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-2 10:00, answers: { basic-facts: "One call, about noise, in the year before.", involvement: "No contact with the children.", summary-learning: "New: a call about noise can be about a child.", summary-action: "Call handlers now ask whether there are children.", summary-recommendations: "None." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-3 14:00, answers: { involvement: "Neglect was known for three years. A family support worker visited weekly.", summary-learning: "Repeated: homes without a working smoke alarm.", summary-action: "Alarms are now checked on each first visit.", summary-recommendations: "Ask the fire service to visit families on neglect plans." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-2 10:00, answers: { involvement: "One call, about noise, in the year before. No contact with the children.", summary-learning: "New: a call about noise can be about a child.", summary-action: "Call handlers now ask whether there are children.", summary-recommendations: "None." } }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T+3 09:30, mode: remote }
     - { by: diane-whitlock, at: group, do: list-item, reference: $case, review: review-1, step: decision }
 
@@ -112,8 +112,8 @@
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-20 10:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-20 14:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-13 14:00, answers: { basic-facts: "Three placements in a year.", involvement: "A social worker and a personal adviser.", summary-learning: "New: his last placement was not told about risks in earlier ones.", summary-action: "A summary now goes with each move.", summary-recommendations: "Look at who decides on a move." } }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-12 10:00, answers: { basic-facts: "Two reports of carrying a knife.", involvement: "A neighbourhood officer knew Marcus.", summary-learning: "Repeated: local police knowledge is not sought before a placement.", summary-action: "A contact for placements was named.", summary-recommendations: "Ask us before a placement is agreed." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-13 14:00, answers: { involvement: "Three placements in a year. A social worker and a personal adviser.", summary-learning: "New: his last placement was not told about risks in earlier ones.", summary-action: "A summary now goes with each move.", summary-recommendations: "Look at who decides on a move." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-12 10:00, answers: { involvement: "Two reports of carrying a knife. A neighbourhood officer knew Marcus.", summary-learning: "Repeated: local police knowledge is not sought before a placement.", summary-action: "A contact for placements was named.", summary-recommendations: "Ask us before a placement is agreed." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: icb, answer: nothing-held, basis: report, happened: T-12 11:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, answers: { referral-in-pack: true, notification-in-pack: true, returns-in-pack: true }, basis: report, happened: T-9 15:00 }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T-7 10:00, mode: remote, basis: report, happened: T-18 09:00 }
@@ -146,7 +146,7 @@
         - { person: amara-cole, seat: local-authority, ballot: aye }
         - { person: hannah-frost, seat: police, ballot: aye }
         - { person: rachel-tan, seat: health, ballot: aye }
-    - { by: diane-whitlock, report section: what-happened, review: review-1, answers: { case-facts: "Marcus, who is in care, was stabbed near his placement after three moves in a year. He is recovering. Criminal exploitation is suspected." } }
+    - { by: diane-whitlock, report section: what-happened, review: review-1, text: "Marcus, who is in care, was stabbed near his placement after three moves in a year. He is recovering. Criminal exploitation is suspected." }
     - { by: diane-whitlock, report section: immediate-safety, review: review-1, answers: { children-safe: "Marcus and two other young people have been moved and are safe." } }
     - { by: diane-whitlock, report section: analysis, review: review-1, text: "Each move was arranged in a hurry, and the new placement was not told of the risks in the last one. A neighbourhood officer knew the area and Marcus well, but was not asked. An earlier review found the same gap." }
     - { by: diane-whitlock, report section: learning, review: review-1, text: "", answers: { learning: "Moves were decided without the police's knowledge of the area.", action-taken: "The police are now asked before a placement is agreed, and a summary goes with each move.", recommendations: Review who decides on a move., learning-spread: All three partners will brief their teams this month. } }
@@ -154,9 +154,7 @@
     - { by: diane-whitlock, report section: national-review, review: review-1, answers: { national-review-reasons: "Nothing here is complex or of national significance." } }
     - { by: diane-whitlock, attach: Rapid review report.docx, review: review-1, step: outcome-to-panel, document: outside_report, says: [A fictional report that the partners approved by email.] }
     - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-6 12:00 }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: board-informed, basis: report, happened: T-6 14:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: others-informed, basis: report, happened: T-6 14:30 }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: rationale-shared, basis: report, happened: T-4 11:00 }
 
 - what: two siblings harmed in one incident
   lines:

@@ -260,7 +260,6 @@
         present-safety: No one else is thought to be at risk.
         parallel-proceedings: The coroner has opened an inquest.
         line-manager: Team manager, community mental health
-        line-manager-agrees: true
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-24 13:45 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-23 10:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, cnwl, tvp] }
@@ -411,7 +410,6 @@
       answers:
         reason: Edith was discharged on a Friday evening before her care had restarted. A neighbour found her two days later.
         group-member: Priya Nair
-        group-member-agrees: true
         statutory-instead: false
         threshold-disputed: false
     - { by: grace-adeyemi, do: decide, review: review-1, step: suitability, option: accepted, answers: { feedback: A near miss with learning for three agencies. }, basis: report, happened: T-226 10:00 }
@@ -577,7 +575,7 @@
       facts: { subject: adult, subject-name: Maureen Oakes, born: P81Y4M2D, incident-on: T-96, professional-aware: T-95 10:00, died: true, died-on: T-96, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
       relatives:
         - details: { name: Carl Oakes, relationship: son, household: false }
-      answers: { reason: "Maureen died after a fall at home. Her care package had ended a month earlier.", line-manager: "Team manager, adult social care", line-manager-agrees: true }
+      answers: { reason: "Maureen died after a fall at home. Her care package had ended a month earlier.", line-manager: "Team manager, adult social care" }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-94 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-93 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc], basis: report, happened: T-93 11:00 }
@@ -611,7 +609,6 @@
     - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-74 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-73 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, basis: report, happened: T-64 11:00 }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-54 11:00 }
     - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Fern lived alone and valued her independence.", "When her care ended, no agency checked how she was managing.", "The review recommends a visit within a week of any care ending."] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-29 11:00 }
     - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-24 09:00, mode: in-room, basis: report, happened: T-25 08:00 }
@@ -648,7 +645,7 @@
       facts: { subject: adult, subject-name: Dennis Harcourt, born: P58Y0M20D, incident-on: T-92, professional-aware: T-91 10:00, died: true, died-on: T-92, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
       relatives:
         - details: { name: Paula Whitby, relationship: sister, household: false }
-      answers: { reason: "Dennis died in hospital after he was discharged twice without a care plan.", line-manager: "Team manager, adult social care", line-manager-agrees: true }
+      answers: { reason: "Dennis died in hospital after he was discharged twice without a care plan.", line-manager: "Team manager, adult social care" }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-90 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-89 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc], basis: report, happened: T-89 11:00 }
@@ -682,7 +679,6 @@
     - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-70 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-69 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, basis: report, happened: T-60 11:00 }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-50 11:00 }
     - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Birch was discharged twice in one winter without a care plan.", "His sister Paula raised her concerns with three agencies.", "The review recommends that one named worker follows each discharge."] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-25 11:00 }
     - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-20 09:00, mode: in-room, basis: report, happened: T-21 08:00 }

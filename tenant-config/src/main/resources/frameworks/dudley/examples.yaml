@@ -188,7 +188,6 @@ examples:
     rows:
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, without: why-refer }, then: { refused: [DU-F-02] } }
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, without: safeguarding-lead }, then: { refused: [DU-F-01] } }
-      - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, without: lead-agrees }, then: { refused: [DU-F-01] } }
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, answers: { lead-agrees: no } }, then: { refused: [DU-F-01] } }
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review } }
 
@@ -288,7 +287,6 @@ examples:
       - { when: { at: 2026-03-12, by: housing, do: scoping-returned, answer: return }, then: { marked: { late: [DU-H-03] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: nothing-held, without: [basic-facts, involvement, records-secured, records-keeper] }, then: { marked: { note: none } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: not-involved }, then: { steps: { scoping-returned: open } } }
-      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: basic-facts }, then: { marked: { note: [DU-L-02] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: involvement }, then: { marked: { note: [DU-L-02] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-secured }, then: { marked: { note: [DU-L-03] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-keeper }, then: { marked: { note: [DU-L-03] } } }
@@ -383,12 +381,11 @@ examples:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes, reasons: The criteria are met. } } }
 
   report-holds-the-record:
-    name: The report is not sent until it gives the facts, the immediate action and the potential for improvement
+    name: The report is not sent until it gives the immediate action and the potential for improvement
     rules: [DU-G-03]
     from: meeting-day
     given: [{ reach: template-to-panel }]
     rows:
-      - { when: { sign off: the report, without: facts-reviewed }, then: { refused: [DU-G-03] } }
       - { when: { sign off: the report, without: immediate-action }, then: { refused: [DU-G-03] } }
       - { when: { sign off: the report, without: improvement-potential }, then: { refused: [DU-G-03] } }
       - { when: { do: template-to-panel, without: the report }, then: { refused: [input], says: has not been signed off } }
@@ -512,7 +509,7 @@ examples:
     rules: [DU-G-01, DU-G-06]
     from: template-sent
     rows:
-      - { then: { steps: { practice-terms: waits, fuller-information: waits, fuller-returned: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits, practice-draft: waits, practice-sign-off: waits, family-shown-report: waits, family-told-date: waits, reported: waits, action-plan: waits, progress-reported: waits } } }
+      - { then: { steps: { practice-terms: waits, fuller-information: waits, fuller-returned: waits, family-told: waits, family-invited: waits, family-contributed: not asked, practitioners-invited: waits, practitioners-contributed: not asked, practice-draft: waits, practice-sign-off: waits, family-shown-report: waits, family-told-date: waits, reported: waits, action-plan: waits, progress-reported: waits } } }
       - { when: { do: practice-terms, why: There is no time to wait. }, then: { refused: [DU-G-06] } }
       - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { practice-terms: open, family-told: waits } } }
 
@@ -570,7 +567,7 @@ examples:
     given: [{ add: [practitioner, practitioner] }, { contact: practitioners-invited, with: first }]
     rows:
       - { then: { steps: { practitioners-invited: open } } }
-      - { when: { contact: practitioners-invited, with: second }, then: { steps: { practitioners-invited: met, practitioners-contributed: open } } }
+      - { when: { contact: practitioners-invited, with: second }, then: { steps: { practitioners-invited: met, practitioners-contributed: not asked } } }
 
   family-contributes:
     name: Once a reviewer is commissioned, the family is told, invited to contribute and heard
@@ -578,10 +575,9 @@ examples:
     from: reviewer-at-work
     given: [{ add: family member }]
     rows:
-      - { then: { steps: { family-told: open, family-invited: open, family-contributed: open, family-shown-report: waits, family-told-date: waits } } }
+      - { then: { steps: { family-told: open, family-invited: open, family-contributed: not asked, family-shown-report: waits, family-told-date: waits } } }
       - { when: { do: family-told }, then: { steps: { family-told: met } } }
       - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
 
   papers-tabled:
     name: The pack is owed before the meeting, but papers can be tabled instead
@@ -877,8 +873,8 @@ examples:
     from: recommended
     given: [{ add: family member }, { facts: { sar-delayed: yes, nominee-tells-family: yes } }]
     rows:
-      - { when: { decide: sar-decision, option: sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-notice: open, delay-update: open } } }
-      - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-notice: open, delay-update: open } } }
+      - { when: { decide: sar-decision, option: sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: not asked, delay-notice: open, delay-update: open } } }
+      - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: not asked, delay-notice: open, delay-update: open } } }
       - { when: { decide: sar-decision, option: other-steps }, then: { steps: { family-told-by-nominee: not asked, family-invited: not asked, family-contributed: not asked, delay-explained: not asked, delay-notice: not asked, delay-update: not asked } } }
       - { when: { decide: sar-decision, option: no-review }, then: { steps: { family-told-by-nominee: not asked, family-invited: not asked, family-contributed: not asked, delay-explained: not asked, delay-notice: not asked, delay-update: not asked } } }
 

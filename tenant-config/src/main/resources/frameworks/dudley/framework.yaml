@@ -3,16 +3,16 @@
 
 partnership: dudley
 name: Dudley Safeguarding People Partnership
-version: 6
+version: 7
 in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
-  Each agency's time for its scoping return counts from the request to that agency. The SAR Panel's six-week target is a date again.
-  Those who decide on an adult's review can answer its criteria themselves.
-  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
-  These additions come from national guidance and suggested practice, not from the partnership's own documents.
+  Seventh version. There are fewer tasks and questions, and no deadline, decision or notice has changed.
+  Inviting a relative or practitioner and recording what they say is one task.
+  Every referral for a review starts with what happened. A child's referral names the safeguarding lead who agreed it, in one question.
+  A scoping return asks about the facts and the agency's involvement in one question.
+  The report takes the facts of the case from the referral.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -345,10 +345,11 @@ reviews:
           cites: Panel website, Questions and answers 2026
           level: warn
       asks:
-        why-refer: { name: Why should this case be considered for a review?, takes: text, rule: DU-F-02 }
-        safeguarding-lead: { name: Who is your organisation's safeguarding lead?, takes: short text, means: something else, rule: DU-F-01 }
+        why-refer: { name: "What happened, and why should this case be considered for a review?", hint: "Start with a short account. It appears on the case overview.", takes: text, means: account of what happened, rule: DU-F-02 }
+        safeguarding-lead: { name: Which safeguarding lead agreed this referral?, hint: Your organisation's safeguarding lead must agree before you refer., takes: short text, means: something else, rule: DU-F-01 }
         lead-agrees:
           name: Has your safeguarding lead agreed this referral?
+          replaced by: the record
           takes: yes or no
           personal: no
           must be: yes
@@ -445,13 +446,14 @@ reviews:
         asks:
           basic-facts:
             name: What does your agency know about the child and family?
+            replaced by: the record
             takes: text
             for: return
             rule: DU-L-02
             says: Scoping gathers the basic facts about the case, including the extent of each agency's involvement with the child and family.
             cites: Framework, Initial scoping
             level: warn
-          involvement: { name: What involvement did your agency have with the child and family?, takes: text, means: involvement of the agency, for: return, rule: DU-L-02 }
+          involvement: { name: "What does your agency know about the child and family, and how was it involved?", takes: text, means: involvement of the agency, for: return, rule: DU-L-02 }
           records-secured:
             name: Have you secured your records?
             takes: yes or no
@@ -541,7 +543,7 @@ reviews:
             says: The meeting reviews the facts, discusses any immediate action, considers the potential for improvement and decides whether to hold a review.
             cites: Framework, The Rapid Review meeting
             level: refuse
-            replaced by: the report
+            replaced by: the record
           immediate-danger:
             name: Is immediate action needed to keep children safe?
             takes: yes or no
@@ -732,10 +734,10 @@ reviews:
         asks:
           review-method: { name: Which methodology was agreed?, takes: text, newly required: yes, rule: DU-G-06 }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member, guidance: ["Include surviving children. Explain how they will be involved and what they can expect."] }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner, guidance: ["Make clear that no one will be blamed for what they did in good faith."] }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member, guidance: ["Include surviving children. Explain how they will be involved and what they can expect. When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner, guidance: ["Make clear that no one will be blamed for what they did in good faith. When they reply, add a note of what they said."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, replaced by: the record }
       practice-draft:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
@@ -862,6 +864,7 @@ reviews:
           name: What happened
           hint: Give the facts and their context in brief. Do not include a long chronology.
           drafted from: [died, seriously-harmed, abuse, why-refer, facts-reviewed]
+          needs text: yes
         immediate-safety:
           name: Immediate safety
           hint: Say how this child and any other children are being kept safe now.
@@ -946,8 +949,8 @@ reviews:
       level: refuse
       facts: [adult-name, born, incident-on, in-area, adult-died, adult-abuse, adult-abuse-serious, normally-resident]
       asks:
+        evidence: { name: "What happened, and what evidence supports a review?", hint: "If a member of the public raised the case, include your assessment of their concerns.", takes: text, means: account of what happened, rule: DU-F-03 }
         raised-by: { name: Who raised the case?, one of: { professional: A professional, member-of-public: "A member of the public, and I am referring on their behalf" }, personal: no, rule: DU-F-03 }
-        evidence: { name: What evidence supports a review?, hint: "If a member of the public raised the case, include your assessment of their concerns.", takes: text, rule: DU-F-03 }
         lead-consulted:
           name: Which safeguarding lead did you discuss it with?
           takes: short text
@@ -1211,8 +1214,8 @@ reviews:
         rule: DU-K-06
         tells: the family
         set by case: Once the review is agreed. The framework does not set a deadline.
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member, guidance: ["When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, replaced by: the record }
       terms-of-reference:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -1767,10 +1770,10 @@ reviews:
           advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.
           rule: NA-C-11
       asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
         lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
         reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
     stages: [Agency returns, Reply, Local actions]
     steps:
       local-returns:
@@ -1807,10 +1810,10 @@ reviews:
       by: business-manager
       facts: [adult-name, born, incident-on, adult-died]
       asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
         lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
         reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
     stages: [Agency returns, Reply, Local actions]
     steps:
       local-returns:

@@ -218,7 +218,6 @@ examples:
     rows:
       - { when: { by: hospitals, do: agency-summaries, answer: summary }, then: { steps: { agency-summaries: open } } }
       - { when: { by: hospitals, do: agency-summaries, answer: nothing-held }, then: { steps: { agency-summaries: open }, marked: { note: none } } }
-      - { when: { by: hospitals, do: agency-summaries, answer: summary, without: basic-facts }, then: { marked: { note: [KE-L-02] } } }
       - { when: { by: hospitals, do: agency-summaries, answer: summary, without: involvement }, then: { marked: { note: [KE-L-02] } } }
       - { when: { by: hospitals, do: agency-summaries, answer: summary, without: summary-learning }, then: { marked: { note: [KE-L-02] } } }
       - { when: { by: hospitals, do: agency-summaries, answer: summary, without: summary-action }, then: { marked: { note: [KE-L-02] } } }
@@ -538,9 +537,7 @@ examples:
       - { when: { sign off: the report, without: learning }, then: { refused: [KE-G-03] } }
       - { when: { sign off: the report, without: action-taken }, then: { refused: [KE-G-03] } }
       - { when: { sign off: the report, without: recommendations }, then: { refused: [KE-G-03] } }
-      - { when: { sign off: the report, without: case-facts }, then: { refused: [KE-G-04] } }
       - { when: { sign off: the report, without: children-safe }, then: { refused: [KE-G-04] } }
-      - { when: { sign off: the report, without: more-learning }, then: { refused: [KE-G-04] } }
       - { when: { sign off: the report, without: national-review-reasons }, then: { refused: [KE-I-04] } }
       - { when: { sign off: the report, without: why-no-more-learning }, then: { refused: [KE-I-05] } }
       - { when: { sign off: the report, without: learning-spread }, then: { refused: [KE-O-04] } }
@@ -705,24 +702,38 @@ examples:
     rows:
       - { when: { do: rationale-shared }, then: { steps: { rationale-shared: met, family-promises: open } } }
 
+
+  report-gives-further-learning:
+    name: If there is to be a review, the report says what more could be learnt
+    rules: [KE-G-04]
+    from: notified
+    given: [{ at: 2026-04-15, reach: outcome-to-panel, taking: { decision: lcspr } }]
+    when: { sign off: the report, without: more-learning }
+    then: { refused: [KE-G-04] }
+
+  further-learning-with-no-review:
+    name: An integration can still send the potential for learning with a decision to hold no review
+    rules: [KE-G-04]
+    from: to-decide
+    when: { decide: decision, option: none, present: [director-integrated, detective-superintendent, designated-nurse], answers: { more-learning: none } }
+    then: { steps: { decision: met } }
+
   who-is-told-afterwards:
-    name: Who is notified once the group has decided
+    name: One notice tells everyone once the group has decided
     rules: [KE-K-02, KE-K-04, KE-I-06, KE-A-03]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
     then:
-      steps: { board-informed: open, others-informed: open, rationale-shared: open }
+      steps: { board-informed: not asked, others-informed: open, rationale-shared: not asked }
       tells:
-        board-informed: [Executive Board]
-        others-informed: [the agencies involved, the agency that referred]
-        rationale-shared: [the partners concerned, the family]
+        others-informed: [the agencies involved, the agency that referred, Executive Board, the partners concerned, the family]
 
   nobody-told-before-the-decision:
     name: Nobody is told of an outcome before the group has decided
     rules: [KE-K-02, KE-K-04, KE-I-06, KE-Q-02]
     from: to-decide
     rows:
-      - { then: { steps: { board-informed: waits, others-informed: waits, rationale-shared: waits, panel-responded: waits } } }
+      - { then: { steps: { others-informed: waits, panel-responded: waits } } }
 
   team-passes-on-the-outcome:
     name: The Partnership Team passes on the outcome and has the minutes confirmed
@@ -1089,9 +1100,9 @@ examples:
     from: to-decide
     given: [{ add: [family member, practitioner] }]
     rows:
-      - { then: { steps: { reviewer-commissioned: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits, method-agreed: waits, terms-drafted: waits } } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
-      - { when: { decide: decision, option: alternative, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
+      - { then: { steps: { reviewer-commissioned: waits, family-told: waits, family-invited: waits, family-contributed: not asked, practitioners-invited: waits, practitioners-contributed: not asked, method-agreed: waits, terms-drafted: waits } } }
+      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked, method-agreed: open, terms-drafted: open } } }
+      - { when: { decide: decision, option: alternative, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked, method-agreed: open, terms-drafted: open } } }
       - { when: { decide: decision, option: none, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked, method-agreed: not asked, terms-drafted: not asked } } }
 
   people-take-part:
@@ -1104,11 +1115,9 @@ examples:
       - { when: { by: hospitals, do: family-told }, then: { refused: [KE-S-02] } }
       - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
       - { when: { by: hospitals, do: family-invited }, then: { refused: [KE-S-01] } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
       - { when: { by: hospitals, do: family-contributed }, then: { refused: [KE-S-02] } }
       - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
       - { when: { by: hospitals, do: practitioners-invited }, then: { refused: [KE-S-03] } }
-      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
       - { when: { by: hospitals, do: practitioners-contributed }, then: { refused: [KE-S-03] } }
 
   terms-of-reference:
@@ -1334,9 +1343,9 @@ examples:
     from: below-notification-referred
     given: [{ add: [family member, practitioner] }]
     rows:
-      - { then: { steps: { reviewer-commissioned: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits, method-agreed: waits, terms-drafted: waits } } }
-      - { when: { decide: decision, option: lcspr, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
-      - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
+      - { then: { steps: { reviewer-commissioned: waits, family-told: waits, family-invited: waits, family-contributed: not asked, practitioners-invited: waits, practitioners-contributed: not asked, method-agreed: waits, terms-drafted: waits } } }
+      - { when: { decide: decision, option: lcspr, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked, method-agreed: open, terms-drafted: open } } }
+      - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked, method-agreed: open, terms-drafted: open } } }
       - { when: { decide: decision, option: none, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked, method-agreed: not asked, terms-drafted: not asked } } }
 
   practice-review-method-agreed:
@@ -1360,11 +1369,9 @@ examples:
       - { when: { by: hospitals, do: family-told }, then: { refused: [KE-S-02] } }
       - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
       - { when: { by: hospitals, do: family-invited }, then: { refused: [KE-S-01] } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
       - { when: { by: hospitals, do: family-contributed }, then: { refused: [KE-S-02] } }
       - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
       - { when: { by: hospitals, do: practitioners-invited }, then: { refused: [KE-S-03] } }
-      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
       - { when: { by: hospitals, do: practitioners-contributed }, then: { refused: [KE-S-03] } }
 
   practice-review-terms-of-reference:
@@ -1545,7 +1552,7 @@ examples:
     rows:
       - { then: { steps: { family-told: open, family-invited: open, family-told-date: waits } } }
       - { when: { do: family-told-date }, then: { refused: [KE-S-02] } }
-      - { when: { contact: family-invited, with: second, result: decided not to, note: A suspect. }, then: { steps: { family-invited: met, family-contributed: open } } }
+      - { when: { contact: family-invited, with: second, result: decided not to, note: A suspect. }, then: { steps: { family-invited: met, family-contributed: not asked } } }
       - { when: { by: hospitals, contact: family-invited, with: second }, then: { refused: [KE-S-01] } }
       - { when: { add: promise }, then: { steps: { family-promises: open } } }
 
@@ -1558,11 +1565,11 @@ examples:
     then: { steps: { family-invited: open } }
 
   practitioners-are-invited:
-    name: Each practitioner is invited and then gives their views
+    name: Inviting the practitioners and recording their views is one task
     rules: [KE-S-03]
     from: report-finished
     when: { do: practitioners-invited }
-    then: { steps: { practitioners-invited: met, practitioners-contributed: open } }
+    then: { steps: { practitioners-invited: met, practitioners-contributed: not asked } }
 
   unanswered-recommendation:
     name: There is no action plan while a recommendation has neither an action nor a reason

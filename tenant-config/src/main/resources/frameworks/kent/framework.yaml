@@ -2,14 +2,15 @@
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
-version: 6
+version: 7
 in force from: 2020-03-09
 changes: >-
-  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
-  Sending the papers asks whether the serious incident notification is in the pack. No existing deadline, decision or notice has changed.
-  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
-  The yearly report is a recurring task, due 12 months after the last one.
-  These additions come from national guidance and suggested practice, not from the partnership's own documents.
+  Seventh version. There are fewer tasks and questions, and no deadline has changed.
+  One notice after a rapid review tells the agencies, the Executive Board and the family. Its email is unchanged.
+  Inviting a relative or practitioner and recording what they say is one task.
+  An agency summary asks about the facts and the agency's involvement in one question.
+  The report takes what happened from the referral, and starts its learning from the summaries. If there is no review, it asks about further learning once.
+  Every referral for a review starts with what happened.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -400,14 +401,14 @@ reviews:
         asks:
           basic-facts:
             name: What does your agency know about the child and family?
-            hint: Give a concise summary of the facts. A detailed chronology is not needed.
+            replaced by: the record
             takes: text
             for: summary
             rule: KE-L-02
             says: An agency summary covers the basic facts, the extent of the agency's involvement, the learning, action already taken and any further recommendations.
             cites: Framework, Initial scoping
             level: warn
-          involvement: { name: What involvement did your agency have with the child and family?, takes: text, means: involvement of the agency, for: summary, rule: KE-L-02 }
+          involvement: { name: "What does your agency know about the child and family, and how was it involved?", hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, means: involvement of the agency, for: summary, rule: KE-L-02 }
           summary-learning: { name: "What learning have you identified, either new or repeated from previous reviews?", takes: text, for: summary, rule: KE-L-02 }
           summary-action: { name: What action has your agency already taken?, takes: text, for: summary, rule: KE-L-02 }
           summary-recommendations: { name: What further action do you recommend?, takes: text, for: summary, rule: KE-L-02 }
@@ -604,7 +605,7 @@ reviews:
             cites: Framework, Rapid Review meeting
             level: refuse
           children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, means: how people are being kept safe, rule: KE-G-04, replaced by: the report }
-          case-facts: { name: What happened?, hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, rule: KE-G-04, replaced by: the report }
+          case-facts: { name: What happened?, takes: text, rule: KE-G-04, replaced by: the record }
           agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, prefill: agencies that took part, rule: KE-G-04, replaced by: the record }
           agencies-missing:
             name: Did any agency that you would expect to contribute not take part, and why?
@@ -633,7 +634,7 @@ reviews:
             says: The meeting must record how any immediate learning will be shared.
             cites: Framework, Rapid Review meeting
             level: refuse
-          more-learning: { name: What potential is there for additional learning?, hint: Enter “none” if there is none., takes: text, rule: KE-G-04, replaced by: the report }
+          more-learning: { name: What potential is there for additional learning?, hint: Enter “none” if there is none., takes: text, for: [lcspr, alternative], rule: KE-G-04, replaced by: the report }
           action-taken: { name: What action has already been taken?, takes: text, rule: KE-G-03, replaced by: the report }
           recommendations: { name: What further action is recommended?, takes: text, means: recommendations of the review, rule: KE-G-03, replaced by: the report }
           minuted:
@@ -755,10 +756,10 @@ reviews:
             cites: Framework, Local Child Safeguarding Practice Reviews
             level: refuse
       family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member, guidance: ["When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner, guidance: ["When they reply, add a note of what they said."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, replaced by: the record }
       method-agreed:
         duty: Method agreed
         task: Agree the method for the review
@@ -1085,14 +1086,13 @@ reviews:
         task: Update the Executive Board
         done: Executive Board updated
         who: partnership-manager
-        guidance: ["Tell the Executive Board what the group decided. The national Panel's response is passed on when it arrives."]
+        replaced by: the record
         after: [decision]
         rule: KE-K-04
         says: The Executive Board is kept informed of the group's decisions and the national Panel's response.
         cites: "Framework, Decision making"
         level: remind
         tells: [Executive Board]
-        set by case: The framework does not set a deadline.
       panel-responded:
         duty: National Panel's response recorded
         task: Record the national Panel's response
@@ -1108,17 +1108,21 @@ reviews:
         tells: [Executive Board]
         asks: { panel-response: { rule: KE-Q-02 }, panel-feedback: { rule: KE-Q-02 } }
       others-informed:
-        duty: Other agencies notified of the outcome
-        task: Notify agencies of the outcome
-        done: Agencies notified of the outcome
+        duty: Outcome shared
+        task: Share the outcome
+        done: Outcome shared
         who: partnership-manager
-        guidance: ["Each agency decides whether it must notify its own inspectorate. The email reminds them."]
+        guidance:
+          - "Tell the Executive Board what the group decided."
+          - "Agree the wording of the reasons with the safeguarding partners, then give it to the partners concerned and the family. Do not share case documents."
+          - "The email to agencies does not give the reasons. Each agency decides whether it must notify its own inspectorate."
         after: [decision]
         rule: KE-K-02
+        also carries: [KE-K-04, KE-I-06]
         says: Other agencies, including the referring agency, are informed of the outcome.
         cites: "Framework, Decision making"
         level: remind
-        tells: [the agencies involved, the agency that referred]
+        tells: [the agencies involved, the agency that referred, Executive Board, the partners concerned, the family]
         notice says: The safeguarding partners have reached a decision. If your inspectorate requires you to report rapid reviews, please notify it.
         set by case: The framework does not set a deadline.
       inspectorates-told:
@@ -1140,7 +1144,7 @@ reviews:
         task: Share the reasons for the decision
         done: Reasons for the decision shared
         who: partnership-manager
-        guidance: ["Agree the wording with the safeguarding partners, then give it to the partners concerned and the family. Do not share case documents."]
+        replaced by: the record
         after: [decision]
         rule: KE-I-06
         says: The reasons for the decision are shared with all relevant partners, including families.
@@ -1148,7 +1152,6 @@ reviews:
         level: remind
         assumed: The partners agree the wording to be shared. Case documents are not shared.
         tells: [the partners concerned, the family]
-        set by case: The framework does not set a deadline.
       home-area-told:
         duty: Home area told
         task: Tell the home area
@@ -1189,6 +1192,7 @@ reviews:
           name: What happened
           hint: Give the facts and their context in brief, without a long chronology.
           drafted from: [died, seriously-harmed, abuse, what-happened, case-facts]
+          needs text: yes
           covers: [what-happened]
         immediate-safety:
           name: Immediate safety
@@ -1201,14 +1205,14 @@ reviews:
         analysis:
           name: Analysis
           hint: Explain why professionals made the decisions they did, how agencies worked together and whether any shortcomings are common. Include good practice and any themes from earlier reviews.
-          drafted from: [initial-assessment, summary-learning]
+          drafted from: [initial-assessment]
           covers: [why-decided, how-together, common-practice]
           optional: yes
         learning:
           name: Learning so far
           hint: Include what needs to be done differently. Agreed actions are listed automatically.
           shows: actions
-          drafted from: [learning, summary-action, action-taken, summary-recommendations, recommendations, learning-spread]
+          drafted from: [summary-learning, learning, summary-action, action-taken, summary-recommendations, recommendations, learning-spread]
           covers: [done-differently, how-learned]
         local-review:
           name: Decision on a local review
@@ -1255,8 +1259,10 @@ reviews:
       facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
         why-criteria:
-          name: Why do you think the case meets the criteria for a practice review?
+          name: What happened, and why do you think it meets the criteria for a practice review?
+          hint: Start with a short account. It appears on the case overview.
           takes: text
+          means: account of what happened
           rule: KE-E-10
         long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
@@ -1347,10 +1353,10 @@ reviews:
             must be: yes
             rule: KE-L-12
       family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member, guidance: ["When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner, guidance: ["When they reply, add a note of what they said."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, replaced by: the record }
       method-agreed:
         duty: Method agreed
         task: Agree the method for the review
@@ -1653,10 +1659,10 @@ reviews:
           advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.
           rule: NA-C-11
       asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
         lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
         reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
     stages: [Agency returns, Reply, Local actions]
     steps:
       local-returns:

@@ -107,6 +107,24 @@ examples:
       - { facts: { normally-resident: no }, when: { at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, then: { steps: { home-area-told: open } } }
       - { name: The question is not answered, when: { at: 2026-09-07, by: mkcc, refer: adult-rapid-review }, then: { steps: { home-area-told: not asked } } }
 
+  death-from-another-area:
+    name: The home area is told of a domestic homicide if the person lived elsewhere
+    rules: [SP-G-02]
+    review: domestic-homicide-rapid-review
+    facts: { subject: adult, died: yes, domestic-death: yes, dhr-route: police-notice }
+    rows:
+      - { facts: { normally-resident: no }, when: { at: 2026-09-07, by: tvp, refer: domestic-homicide-rapid-review }, then: { steps: { home-area-told: open } } }
+      - { name: The question is not answered, when: { at: 2026-09-07, by: tvp, refer: domestic-homicide-rapid-review }, then: { steps: { home-area-told: not asked } } }
+
+  young-care-leaver-killed:
+    name: The panel says that the victim of a domestic homicide was a young care leaver, so the death is notified
+    rules: [MK-E-04]
+    review: domestic-homicide-rapid-review
+    facts: { subject: adult, died: yes, born: 2004-04-01, died-on: 2026-02-26, domestic-death: yes, dhr-route: police-notice }
+    given: [{ at: 2026-03-02, by: tvp, refer: domestic-homicide-rapid-review }, { at: 2026-03-17, reach: recommendation }]
+    when: { decide: recommendation, option: dhr, present: [director-adults, icb-chief-nurse, detective-inspector], answers: { care-leaver: yes } }
+    then: { steps: { care-death-notice: open } }
+
   no-local-actions:
     name: Another area's review may need no local actions
     rules: [SP-G-01]
@@ -457,7 +475,6 @@ examples:
     facts: { subject: adult }
     rows:
       - { when: { by: cnwl, refer: adult-rapid-review, without: line-manager }, then: { refused: [MK-F-07] } }
-      - { when: { by: cnwl, refer: adult-rapid-review, without: line-manager-agrees }, then: { refused: [MK-F-07] } }
       - { when: { by: cnwl, refer: adult-rapid-review, answers: { line-manager-agrees: no } }, then: { refused: [MK-F-07] } }
 
   death-referred:
@@ -1115,8 +1132,8 @@ examples:
     from: scrutineer-agrees
     given: [{ add: [family member, practitioner] }]
     rows:
-      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits } } }
-      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open } } }
+      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: not asked, practitioners-invited: waits, practitioners-contributed: not asked } } }
+      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked } } }
 
   child-quotes-wait-for-the-outcome:
     name: Quotes for a child's review are not considered until the Review Group has the outcome
@@ -1141,9 +1158,7 @@ examples:
       - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
       - { when: { do: family-told }, then: { steps: { family-told: met } } }
       - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
       - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
-      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
       - { then: { steps: { family-shown-report: waits, family-told-date: waits } } }
 
   best-value-first:
@@ -1652,8 +1667,8 @@ examples:
     from: adult-the-review-groups-turn
     given: [{ add: [family member, practitioner] }]
     rows:
-      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits } } }
-      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open } } }
+      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: not asked, practitioners-invited: waits, practitioners-contributed: not asked } } }
+      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked } } }
 
   adult-quotes-wait-for-the-outcome:
     name: Quotes for an adult's review are not considered until the Review Group has the outcome
@@ -1678,9 +1693,7 @@ examples:
       - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
       - { when: { do: family-told }, then: { steps: { family-told: met } } }
       - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
       - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
-      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
       - { then: { steps: { family-shown-report: waits, family-told-date: waits } } }
 
   adult-best-value-first:
@@ -1912,8 +1925,8 @@ examples:
     from: death-the-review-groups-turn
     given: [{ add: [family member, practitioner] }]
     rows:
-      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits } } }
-      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open } } }
+      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: not asked, practitioners-invited: waits, practitioners-contributed: not asked } } }
+      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: not asked, practitioners-invited: open, practitioners-contributed: not asked } } }
 
   death-quotes-wait-for-the-outcome:
     name: Quotes for a domestic homicide review are not considered until the Review Group has the outcome
@@ -1938,9 +1951,7 @@ examples:
       - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
       - { when: { do: family-told }, then: { steps: { family-told: met } } }
       - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
       - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
-      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
       - { then: { steps: { family-shown-report: waits, family-told-date: waits } } }
 
   death-best-value-first:
@@ -2234,7 +2245,6 @@ examples:
     rules: [MK-F-08, MK-F-09, MK-F-10, MK-E-10, MK-M-03]
     rows:
       - { facts: { subject: adult, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: group-member }, then: { refused: [MK-F-08] } }
-      - { facts: { subject: child, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: group-member-agrees }, then: { refused: [MK-F-08] } }
       - { facts: { subject: both, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, answers: { group-member-agrees: no } }, then: { refused: [MK-F-08] } }
       - { facts: { subject: child, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, answers: { statutory-instead: yes } }, then: { refused: [MK-F-09] } }
       - { facts: { subject: both, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: statutory-instead }, then: { refused: [MK-F-09] } }

@@ -3,19 +3,17 @@
 
 partnership: mk-together
 name: MK Together
-version: 6
+version: 7
 in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01
 changes: >-
-  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
-  The serious incident notification is one task, which can be dated before the referral.
-  Those who decide on an adult's review can answer its criteria themselves.
-  The Lead Safeguarding Partners need the scrutineer's view or attendance, or a reason, to settle a professional difference.
-  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
-  An adult's review can be held jointly with the domestic homicide review.
-  These additions come from national guidance and suggested practice, not from the partnership's own documents.
-  Whether the partners dispute a threshold is asked as a rapid review starts, not on its referral.
+  Seventh version. There are fewer tasks and questions, and no deadline or decision has changed.
+  Inviting a relative or practitioner and recording what they say is one task.
+  Every referral for a review starts with what happened. It names the line manager or Review Group member who agreed it, in one question.
+  A domestic homicide referral no longer asks whether the person was looked after or a care leaver. The panel is asked instead, if the person was young enough.
+  That referral now asks whether the person normally lived in Milton Keynes. If not, there is a task to tell the home area, which comes from suggested practice.
+  The rapid review report asks about further learning once.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -908,8 +906,10 @@ reviews:
       reason: MK-F-10
       asks:
         reason:
-          name: Why are you referring this case?
+          name: What happened, and why are you referring this case?
+          hint: Start with a short account. It appears on the case overview.
           takes: text
+          means: account of what happened
           rule: MK-F-10
           says: A referral should clearly state the reason for referring and give as much information as is known.
           cites: Handbook, Appendix 4
@@ -1159,7 +1159,7 @@ reviews:
             level: refuse
           children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, means: how people are being kept safe, replaced by: the report }
           national-review: { name: "Is a national review needed, and why?", takes: text, replaced by: the report }
-          more-learning: { name: "What more could be learned, and did any expected agency not contribute?", takes: text, replaced by: the report }
+          more-learning: { name: What more could be learned?, takes: text, for: [lcspr, cle, nfa], replaced by: the report }
           why-complete:
             name: Why is there no further learning to be gained?
             takes: text
@@ -1372,10 +1372,10 @@ reviews:
         rule: MK-G-13
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation."] }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member, guidance: ["When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation. When they reply, add a note of what they said."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, replaced by: the record }
       imrs-asked:
         duty: Management reviews requested
         task: Request management reviews
@@ -1715,10 +1715,11 @@ reviews:
       facts: [subject-name, subject, born, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, normally-resident]
       reason: MK-F-10
       asks:
-        reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
-        line-manager: { name: Which line manager did you discuss it with?, takes: short text, means: something else, rule: MK-F-07 }
+        reason: { name: "What happened, and why are you referring this case?", hint: "Start with a short account. It appears on the case overview.", takes: text, means: account of what happened, rule: MK-F-10 }
+        line-manager: { name: Which line manager agreed that the threshold is met?, hint: Discuss the case with your line manager before you refer., takes: short text, means: something else, rule: MK-F-07 }
         line-manager-agrees:
           name: Does your line manager agree that the threshold is met?
+          replaced by: the record
           takes: yes or no
           personal: no
           must be: yes
@@ -1960,10 +1961,10 @@ reviews:
         rule: MK-G-13
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation."] }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member, guidance: ["When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation. When they reply, add a note of what they said."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, replaced by: the record }
       imrs-asked:
         duty: Management reviews requested
         task: Request management reviews
@@ -2211,10 +2212,10 @@ reviews:
       says: Any partner or agency may refer a death that has not already been notified, if it believes there are important lessons for inter-agency working.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject-name, subject, born, died, died-on, looked-after, care-leaver, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route]
+      facts: [subject-name, subject, born, died, died-on, normally-resident, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route]
       reason: MK-F-10
       asks:
-        reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
+        reason: { name: "What happened, and why are you referring this case?", hint: "Start with a short account. It appears on the case overview.", takes: text, means: account of what happened, rule: MK-F-10 }
         dhr-route: { rule: MK-F-05 }
         written-notice:
           name: Have the police notified the partnership in writing?
@@ -2331,6 +2332,8 @@ reviews:
             level: refuse
           racial-and-cultural-factors: { name: Which racial and cultural factors are relevant?, takes: text, rule: MK-G-07 }
           scope: { name: What should the scope of the review be?, takes: text, rule: MK-G-07 }
+          looked-after: { when: { fact: subject, is: [child, both] } }
+          care-leaver: { when: { born: born, on: died-on, under age: 25, words: The person was under 25, if not known: yes } }
       scrutineer:
         endorsement: Scrutineer's response
         task: Agree or challenge the recommendation
@@ -2457,10 +2460,10 @@ reviews:
         rule: MK-G-13
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation."] }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member, guidance: ["When they reply, add a note of what they said."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation. When they reply, add a note of what they said."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, replaced by: the record }
       imrs-asked:
         duty: Management reviews requested
         task: Request management reviews
@@ -2660,6 +2663,20 @@ reviews:
         after: [partnership-considers, quality-assured]
         publishes: { as: review, document: review-report }
         rule: MK-G-17
+      home-area-told:
+        duty: Home area told
+        task: Tell the home area
+        done: Contact with the home area recorded
+        who: mk-together-team
+        guidance: ["Contact the Community Safety Partnership for the area where the person normally lived, then record it here. Candour does not contact them for you."]
+        when: { none of: [{ fact: normally-resident }], if not known: no }
+        even when closed: yes
+        rule: SP-G-02
+        answers: { told: They have been told, not-needed: They do not need to be told }
+        asks:
+          home-area: { name: Which area did you tell?, takes: short text, means: name of another area, for: told, rule: SP-G-02 }
+          why-not-told: { name: Why do they not need to be told?, takes: text, for: not-needed, rule: SP-G-02 }
+        set by case: No deadline is set.
 
   learning-exercise:
     name: Collaborative Learning Exercise
@@ -2683,16 +2700,17 @@ reviews:
       facts: [subject, incident-on, council-aware, died, seriously-harmed, abuse, place, normally-resident, near-miss, group-incident, below-threshold, threshold-disputed]
       reason: MK-F-10
       asks:
-        reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
+        reason: { name: "What happened, and why are you referring this case?", hint: "Start with a short account. It appears on the case overview.", takes: text, means: account of what happened, rule: MK-F-10 }
         group-member:
-          name: Which member of the Review Group did you discuss it with?
+          name: Which member of the Review Group agreed this referral?
+          hint: Discuss the case with your agency's member before you refer.
           takes: short text
           means: something else
           rule: MK-F-08
           says: The professional first discusses the case with their agency's representative on the Review Group. If they agree, the case is referred using the form.
           cites: Thresholds, Appendix 4
           level: refuse
-        group-member-agrees: { name: Do they agree with the referral?, takes: yes or no, personal: no, must be: yes, rule: MK-F-08 }
+        group-member-agrees: { name: Do they agree with the referral?, takes: yes or no, personal: no, must be: yes, rule: MK-F-08, replaced by: the record }
         statutory-instead:
           name: Should this case be considered for a statutory review instead?
           hint: If so, refer it to the Local Case Review Panel for a rapid review.
@@ -2972,10 +2990,10 @@ reviews:
       by: mk-together-team
       facts: [subject-name, subject, born, incident-on, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver]
       asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
         lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }
         reply-due: { name: When is our reply due?, hint: "If that area has not given a date, enter the date you are aiming for.", takes: date, personal: no, rule: SP-G-01 }
-        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
     stages: [Agency returns, Reply, Local actions]
     steps:
       local-returns:

@@ -64,7 +64,7 @@ class CorrectionsIT extends BrowserTest {
     screenshot(page, "correct-check");
     v.press("Record the correction");
     v.assertShows("The correction has been recorded");
-    v.assertShows("“Who is your organisation's safeguarding lead?” was corrected");
+    v.assertShows("“Which safeguarding lead agreed this referral?” was corrected");
     assertAccessible(page);
     screenshot(page, "history-corrected");
   }

@@ -144,8 +144,7 @@ class KentReportTest {
             "What are the reasons for your view on a national review?");
     assertThat(undecided().missingSections())
         .extracting(ReportSection::id)
-        .contains(
-            "what-happened", "immediate-safety", "learning", "local-review", "national-review");
+        .contains("what-happened", "immediate-safety", "learning", "national-review");
     assertThat(report.missingSections())
         .flatExtracting(ReportSection::gaps)
         .filteredOn(gap -> gap.blocking())

@@ -171,7 +171,13 @@ record ContactValidator(
   }
 
   private void validateStep(ContactMade made, StepStatus step, Contact person) {
-    if (step.step().items().people().filter(list -> contacts.in(list).contains(person)).isEmpty()) {
+    // A retired duty has no list, but an integration may still record a contact for it.
+    if (!step.step().isReplaced()
+        && step.step()
+            .items()
+            .people()
+            .filter(list -> contacts.in(list).contains(person))
+            .isEmpty()) {
       refuse("step", "“" + step.step().name() + "” is not recorded for this person.");
       return;
     }

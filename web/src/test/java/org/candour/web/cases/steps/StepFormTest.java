@@ -88,10 +88,10 @@ class StepFormTest {
 
   @Test
   void shows_the_policys_guidance() {
-    CaseView view = CasePageFixture.withStep("kent", "rationale-shared").view();
+    CaseView view = CasePageFixture.withStep("kent", "others-informed").view();
     Offer offer =
         view.assessment().reviews().get(0).offers().stream()
-            .filter(each -> each.step().equals("rationale-shared"))
+            .filter(each -> each.step().equals("others-informed"))
             .findFirst()
             .orElseThrow();
 
