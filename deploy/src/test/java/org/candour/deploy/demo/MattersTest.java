@@ -363,7 +363,7 @@ class MattersTest {
                     DUDLEY,
                     new NewMeetingCommand.CallMeeting(
                         "sar-panel", new AtInstant(demo.clock.instant()), MeetingMode.IN_ROOM),
-                    new AgendaCommand.ListItem(review, REVIEW, "panel-meets"),
+                    List.of(new AgendaCommand.ListItem(review, REVIEW, "panel-meets")),
                     NOW));
     assertThat(panelMeetings(review)).isZero();
 

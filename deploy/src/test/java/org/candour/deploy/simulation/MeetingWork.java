@@ -52,7 +52,8 @@ record MeetingWork(Visit visit) {
             body.body(), new AtInstant(SimulatedClock.at(day, START)), MeetingMode.IN_ROOM);
     AgendaCommand.ListItem item =
         new AgendaCommand.ListItem(visit.reference(), visit.task().review(), visit.task().step());
-    Attempts.submit(options -> visit.casework().meetings().call(visit.user(), call, item, options));
+    Attempts.submit(
+        options -> visit.casework().meetings().call(visit.user(), call, List.of(item), options));
     return "for " + day;
   }
 

@@ -125,6 +125,24 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
     return new CaseLinkHandler(context.request()).linkNew(create(context, command), links);
   }
 
+  /** Executes the same work for several reviews of a case, or for none if any refuses it. */
+  public Outcome<CaseView> executeAll(
+      TenantUser user, String reference, List<CaseCommand> commands, CommandOptions options) {
+    return runner.onCase(
+        user,
+        reference,
+        commands.get(0),
+        options,
+        (context, opened) -> {
+          CaseView view = applyIfCurrent(context, opened, commands.get(0));
+          for (CaseCommand next : commands.subList(1, commands.size())) {
+            view = viewOf(context.request(), apply(context, context.openCase(reference), next));
+          }
+          return view;
+        },
+        () -> view(user, reference));
+  }
+
   /** Executes a command on a case. */
   public Outcome<CaseView> execute(
       TenantUser user, String reference, CaseCommand command, CommandOptions options) {

@@ -55,28 +55,48 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         meeting -> view(user, body, meeting));
   }
 
-  /** Calls a meeting and lists a case's decision on its agenda, atomically. */
+  /** Calls a meeting and lists a case's decisions on its agenda, atomically. */
   public Outcome<MeetingView> call(
       TenantUser user,
       NewMeetingCommand.CallMeeting booking,
-      AgendaCommand.ListItem item,
+      List<AgendaCommand.ListItem> items,
       CommandOptions options) {
     return runner.write(
         user,
         booking,
         options,
-        Optional.of(item.reference()),
+        Optional.of(items.get(0).reference()),
         context -> {
           MeetingCommandHandler handler = handler(context, booking.body());
           MeetingCommandHandler.UpdatedMeeting called =
               handler.call(booking.startsAt(), booking.mode());
+          for (AgendaCommand.ListItem item : items) {
+            called = handler.handle(called.meeting(), called.journal(), item);
+          }
           return toResult(
-              context,
-              booking.body(),
-              new MeetingFollowUp(handler)
-                  .afterBooking(handler.handle(called.meeting(), called.journal(), item)));
+              context, booking.body(), new MeetingFollowUp(handler).afterBooking(called));
         },
         meeting -> view(user, booking.body(), meeting));
+  }
+
+  /** Lists a case's decisions on a meeting's agenda, or none if any is refused. */
+  public Outcome<MeetingView> list(
+      TenantUser user,
+      String body,
+      String meeting,
+      List<AgendaCommand.ListItem> items,
+      CommandOptions options) {
+    return runner.onMeeting(
+        user,
+        body,
+        meeting,
+        items.get(0),
+        options,
+        context -> {
+          items.subList(0, items.size() - 1).forEach(item -> apply(context, body, meeting, item));
+          return apply(context, body, meeting, items.get(items.size() - 1));
+        },
+        () -> view(user, body, meeting));
   }
 
   /** Executes a command on a meeting. */

@@ -283,6 +283,7 @@ record MeetingViewBuilder(RequestContext request) {
                   .map(type -> matterTitle(type, reference, item))
                   .orElseGet(() -> CaseViewBuilder.title(summary.facts(), reference)),
               item,
+              status.items().stream().anyMatch(item::isJointWith),
               summary,
               attendees));
     }
@@ -305,6 +306,7 @@ record MeetingViewBuilder(RequestContext request) {
       String reference,
       String title,
       ItemStanding item,
+      boolean joint,
       BodyFile.CaseSummary summary,
       List<PersonId> attendees) {
     Optional<Step> step = type(summary, item.review()).flatMap(type -> type.step(item.step()));
@@ -317,7 +319,11 @@ record MeetingViewBuilder(RequestContext request) {
         reference,
         initials.isEmpty() ? title : title + " (" + initials + ")",
         step.map(MeetingViewBuilder::options).orElse(List.of()),
-        step.map(Step::name).orElse(item.step()),
+        step.map(Step::name).orElse(item.step())
+            + type(summary, item.review())
+                .filter(type -> joint && opens)
+                .map(type -> ": " + type.name())
+                .orElse(""),
         opens,
         opens ? challenges(item) : List.of(),
         opens ? undeclared(item, attendees) : List.of());

@@ -105,6 +105,11 @@ public record MeetingStatus(
       invited = List.copyOf(invited);
     }
 
+    /** Whether the other item is the same decision in another review of the same case. */
+    public boolean isJointWith(ItemStanding other) {
+      return caseId.equals(other.caseId) && step.equals(other.step) && !review.equals(other.review);
+    }
+
     ItemStanding withheld() {
       return new ItemStanding(
           item,

@@ -38,6 +38,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     List<Task> documents =
         new DocumentTasks(caseFile, assessment)
             .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
+    JointTasks joint = new JointTasks(assessment);
     Map<String, Task> byCode = new LinkedHashMap<>();
     new ChallengeTasks(caseFile, assessment).all().forEach(task -> byCode.put(task.code(), task));
     Stream.concat(recheck().stream(), documents.stream())
@@ -48,6 +49,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
       List<Task> steps =
           stepTasks.all().stream()
               .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
+              .filter(task -> !joint.repeatsRequest(task))
               .flatMap(task -> leavers.reassign(task).stream())
               .toList();
       stepTasks.invitation(steps).ifPresent(task -> byCode.put(task.code(), task));
@@ -62,7 +64,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
       stepTasks.packs().forEach(task -> byCode.put(task.code(), task));
     }
     List<Task> ranked = new ArrayList<>();
-    for (Task task : byCode.values()) {
+    for (Task task : joint.merged(List.copyOf(byCode.values()))) {
       ranked.add(
           task.ranked(new Task.Rank(ranked.size(), task.rank().queued(), task.rank().followers())));
     }

@@ -50,7 +50,7 @@ class DecisionAfterMeetingTest {
                       before.user("manager"),
                       new NewMeetingCommand.CallMeeting(
                           "panel", new AtInstant(PanelFixture.TEN), MeetingMode.IN_ROOM),
-                      new AgendaCommand.ListItem(reference, "review-1", "what-next"),
+                      List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
                       CommandOptions.now()))
               .status();
       PanelFixture begun = before.minutes(5);

@@ -37,7 +37,7 @@ class MeetingCancellationTest {
             .call(
                 panel.user("manager"),
                 new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
-                new AgendaCommand.ListItem(reference, "review-1", "what-next"),
+                List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
                 CommandOptions.now()));
   }
 

@@ -42,7 +42,8 @@ public class AgendaController extends AbstractController {
 
   @GET
   public Response form() {
-    return open(FormData.empty()).flow().show();
+    AgendaForm form = open(FormData.empty());
+    return form.flow().show(form.joint().tickAll(FormData.empty()));
   }
 
   /** Lists the decision. Warnings about a new meeting's date are shown first. */
@@ -64,8 +65,8 @@ public class AgendaController extends AbstractController {
             flow.submit(
                 data,
                 options ->
-                    meetingService.execute(
-                        user(), form.body(), form.meeting().get(data), form.item(), options),
+                    meetingService.list(
+                        user(), form.body(), form.meeting().get(data), form.items(data), options),
                 meeting -> PageResponses.redirectTo(itemUrl(meeting), FlashMessage.LISTED)));
   }
 
@@ -75,7 +76,7 @@ public class AgendaController extends AbstractController {
   private Response bookMeeting(AgendaForm form, FormFlow flow, FormData data) {
     return flow.submit(
         data,
-        options -> meetingService.call(user(), form.booking(data), form.item(), options),
+        options -> meetingService.call(user(), form.booking(data), form.items(data), options),
         meeting -> {
           MeetingDetailsFields.saveForNewMeeting(meetingService, meeting, data);
           return PageResponses.redirectTo(

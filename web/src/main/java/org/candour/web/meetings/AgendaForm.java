@@ -22,6 +22,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.JointReviews;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.Control;
@@ -151,7 +152,8 @@ record AgendaForm(
         meetings.stream().map(this::option).toList(),
         proposed(data),
         ChallengeList.of(view).unanswered(),
-        MeetingDetailsFields.of(data, MeetingDetails.NONE));
+        MeetingDetailsFields.of(data, MeetingDetails.NONE),
+        joint().options());
   }
 
   private AgendaPage.Meeting option(MeetingRow row) {
@@ -191,6 +193,17 @@ record AgendaForm(
   NewMeetingCommand.CallMeeting booking(FormData data) {
     return new NewMeetingCommand.CallMeeting(
         body(), MeetingControls.STARTS.get(data), MeetingControls.mode(data));
+  }
+
+  JointReviews joint() {
+    return new JointReviews(view, review, step.step().id());
+  }
+
+  /** Returns this review's item, and that of each other review that is ticked. */
+  List<AgendaCommand.ListItem> items(FormData data) {
+    return joint().selected(data.all(JointReviews.FIELD)).stream()
+        .map(id -> new AgendaCommand.ListItem(view.reference(), id, step.step().id()))
+        .toList();
   }
 
   AgendaCommand.ListItem item() {

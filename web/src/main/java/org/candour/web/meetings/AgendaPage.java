@@ -1,6 +1,7 @@
 package org.candour.web.meetings;
 
 import java.util.List;
+import org.candour.domain.form.Option;
 import org.candour.web.common.challenges.ChallengeList;
 
 /**
@@ -9,6 +10,7 @@ import org.candour.web.common.challenges.ChallengeList;
  * @param settles whether the body settles a disagreement between the decision makers
  * @param challenges the scrutineer's unanswered challenges in the case
  * @param limits the deadlines for the decision and how they were calculated
+ * @param joint the other reviews of the case that await the same meeting
  */
 public record AgendaPage(
     String caseTitle,
@@ -21,7 +23,8 @@ public record AgendaPage(
     List<Meeting> meetings,
     MeetingDateWarnings proposed,
     ChallengeList challenges,
-    MeetingDetailsFields details) {
+    MeetingDetailsFields details,
+    List<Option> joint) {
   /**
    * A meeting that is already scheduled.
    *

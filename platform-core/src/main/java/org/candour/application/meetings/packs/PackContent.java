@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -222,11 +223,17 @@ record PackContent(
     } else if (!own.isEmpty()) {
       passages.add(new Passage.Answer("Standing items", String.join("\n", own)));
     }
+    Map<String, String> decisions = new LinkedHashMap<>();
+    view.status().items().stream()
+        .flatMap(item -> view.label(item).stream())
+        .forEach(
+            label ->
+                decisions.merge(
+                    named(label.title(), label.reference()),
+                    label.stepName(),
+                    (first, next) -> first + "\n" + next));
     List<List<String>> cases =
-        view.status().items().stream()
-            .flatMap(item -> view.label(item).stream())
-            .map(label -> List.of(named(label.title(), label.reference()), label.stepName()))
-            .toList();
+        decisions.entrySet().stream().map(row -> List.of(row.getKey(), row.getValue())).toList();
     if (!cases.isEmpty()) {
       passages.add(new Passage.Table("Cases", List.of("Case", "Decision required"), cases));
     }

@@ -96,7 +96,7 @@ class MeetingPreparationTest {
                       manager,
                       new NewMeetingCommand.CallMeeting(
                           "panel", new AtInstant(PanelFixture.TEN), MeetingMode.REMOTE),
-                      new AgendaCommand.ListItem(reference, "review-1", "what-next"),
+                      List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
                       CommandOptions.now()));
       meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
     }

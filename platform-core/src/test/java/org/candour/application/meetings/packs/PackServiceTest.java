@@ -443,7 +443,8 @@ class PackServiceTest {
                     panel.user("manager"),
                     new NewMeetingCommand.CallMeeting(
                         "panel", new AtInstant(PanelFixture.TEN), MeetingMode.IN_ROOM),
-                    new AgendaCommand.ListItem(inCase.reference(), "review-1", "what-next"),
+                    List.of(
+                        new AgendaCommand.ListItem(inCase.reference(), "review-1", "what-next")),
                     CommandOptions.now()));
     PackTarget.OfMeeting meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
     Fixture ground = new Fixture(panel, inCase.reference(), meeting);

@@ -34,6 +34,10 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
     return Stream.concat(decisions(view, review, step), disagreements(view, review, step)).toList();
   }
 
+  EarlierDecision in(ReviewStatus review) {
+    return new EarlierDecision(review.type().name() + ". " + name, outcome, made, answers);
+  }
+
   private static Stream<EarlierDecision> disagreements(
       CaseView view, ReviewStatus review, String step) {
     return review.step(step).filter(status -> status.escalationPosition().isPresent()).stream()

@@ -39,6 +39,7 @@ import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
+import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -251,13 +252,13 @@ public class StepController extends AbstractController {
   }
 
   private Response execute(FormFlow flow, CaseView view, FormData data) {
-    CaseCommand command = requireForm(view, data).command();
-    if (command.requiresVersionCheck()) {
+    List<CaseCommand> commands = requireForm(view, data).commands();
+    if (commands.get(0).requiresVersionCheck()) {
       flow.requiredVersion(view.tag());
     }
     return flow.submit(
         data,
-        options -> caseService.execute(user(), reference, command, options),
+        options -> caseService.executeAll(user(), reference, commands, options),
         updated -> PageResponses.redirectTo(caseUrl(view), RecordedMessage.after(view, updated)));
   }
 
@@ -286,13 +287,22 @@ public class StepController extends AbstractController {
   }
 
   private Response sendNotice(CaseView view, FormData data) {
-    CaseCommand command = new ProgressCommand.SendNotice(review, step);
+    List<CaseCommand> commands =
+        new JointReviews(view, review, step)
+            .selected(data.all(JointReviews.EMAIL_FIELD)).stream()
+                .<CaseCommand>map(id -> new ProgressCommand.SendNotice(id, step))
+                .toList();
+    // The user records the step once they have told those who cannot be emailed.
+    String next =
+        noticePanel(view).others().isEmpty()
+            ? caseUrl(view)
+            : CaseHeader.stepsUrl(caseUrl(view), review) + Urls.of(step, DO);
     return noticeFlow(view)
         .reloading(() -> noticeFlow(openCase()))
         .submit(
             data,
-            options -> caseService.execute(user(), reference, command, options),
-            caseUrl(view),
+            options -> caseService.executeAll(user(), reference, commands, options),
+            next,
             FlashMessage.NOTICE);
   }
 

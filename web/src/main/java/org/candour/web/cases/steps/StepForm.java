@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DecisionCommand;
@@ -29,6 +30,7 @@ import org.candour.engine.meetings.Handover;
 import org.candour.engine.meetings.HandoverContent;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.NoticeText;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.ReferralSummary;
@@ -162,10 +164,29 @@ final class StepForm {
         notes,
         OutstandingReturnsWarning.of(view, target.review(), offer.act()),
         referrals(),
-        EarlierDecision.answeredBy(view, reviewStatus, target.step()),
+        earlierDecisions(),
         PlanSummary.of(view, target.review(), step),
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
         CaseHeader.scrutinyReportUrl(view));
+  }
+
+  /** One response to several reviews' decisions needs each in view, under its review's name. */
+  private List<EarlierDecision> earlierDecisions() {
+    List<ReviewStatus> others = isJoint() ? joint().all() : List.of();
+    return Stream.concat(Stream.of(reviewStatus), others.stream())
+        .flatMap(
+            review ->
+                EarlierDecision.answeredBy(view, review, target.step()).stream()
+                    .map(decision -> others.isEmpty() ? decision : decision.in(review)))
+        .toList();
+  }
+
+  private boolean isJoint() {
+    return offer.act() == Act.DO || offer.act() == Act.ENDORSE;
+  }
+
+  private JointReviews joint() {
+    return new JointReviews(view, target.review(), target.step());
   }
 
   /** Until a review has an outcome, each decision and endorsement is about what was referred. */
@@ -179,7 +200,7 @@ final class StepForm {
 
   /** Returns what the form starts with: a settlement starts from the answers that were proposed. */
   FormData initialData() {
-    return proposal().fill(formData, offer.questions());
+    return joint().tickAll(proposal().fill(formData, offer.questions()));
   }
 
   private ProposedDecision proposal() {
@@ -210,7 +231,8 @@ final class StepForm {
         asksReason(),
         asked.stream().map(question -> question(question, errors)).toList(),
         answeredByReport(),
-        hidesSubjects);
+        hidesSubjects,
+        isJoint() ? joint().options() : List.of());
   }
 
   private String onlyBy() {
@@ -374,6 +396,15 @@ final class StepForm {
       case "happened", "why" -> field;
       default -> "";
     };
+  }
+
+  /** Returns the command for this review, then that for each other review that is ticked. */
+  List<CaseCommand> commands() {
+    return joint().selected(isJoint() ? formData.all(JointReviews.FIELD) : List.of()).stream()
+        .flatMap(
+            review -> of(view, new Target(review, target.step(), target.act()), formData).stream())
+        .map(StepForm::command)
+        .toList();
   }
 
   CaseCommand command() {

@@ -3,6 +3,7 @@ package org.candour.web.cases.steps;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.domain.form.Option;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.ReasonView;
@@ -81,6 +82,7 @@ public record StepPage(
    *
    * @param answeredByReport whether any question that the report covers has Yes selected
    * @param hidesSubjects whether this is an audit whose subjects some readers know only by number
+   * @param joint the other reviews of the case that need the same answer
    */
   public record Fields(
       List<Question.Pick> agencies,
@@ -88,7 +90,8 @@ public record StepPage(
       boolean asksReason,
       List<Asked> questions,
       boolean answeredByReport,
-      boolean hidesSubjects) {}
+      boolean hidesSubjects,
+      List<Option> joint) {}
 
   /**
    * The date field of the form.

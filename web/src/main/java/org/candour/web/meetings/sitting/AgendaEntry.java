@@ -21,12 +21,14 @@ import org.candour.web.meetings.MeetingPage;
  * A line of a meeting's agenda.
  *
  * @param number its place on the agenda; 0 if it has been removed
+ * @param part its letter, if its item has a decision for each of several reviews; otherwise empty
  * @param url the meeting's page with this item open
  * @param status how it ended; empty until it has been taken
  */
 public record AgendaEntry(
     String id,
     int number,
+    String part,
     String title,
     String url,
     String detail,
@@ -40,7 +42,21 @@ public record AgendaEntry(
     business.ifPresent(
         ordinary ->
             ordinary.agenda().forEach(item -> entries.add(of(ordinary, item, entries.size() + 1))));
-    view.status().items().forEach(item -> entries.add(of(view, item, entries.size() + 1)));
+    int number = entries.size();
+    char letter = 'a';
+    List<ItemStanding> items = view.status().items();
+    for (int i = 0; i < items.size(); i++) {
+      boolean continues = i > 0 && items.get(i).isJointWith(items.get(i - 1));
+      boolean joint =
+          continues || (i + 1 < items.size() && items.get(i).isJointWith(items.get(i + 1)));
+      if (continues) {
+        letter++;
+      } else {
+        number++;
+        letter = 'a';
+      }
+      entries.add(of(view, items.get(i), number, joint ? String.valueOf(letter) : ""));
+    }
     business.ifPresent(
         ordinary ->
             ordinary.items().stream()
@@ -61,7 +77,7 @@ public record AgendaEntry(
         .findFirst();
   }
 
-  private static AgendaEntry of(MeetingView view, ItemStanding item, int number) {
+  private static AgendaEntry of(MeetingView view, ItemStanding item, int number, String part) {
     MeetingView.CaseLabel label = view.label(item).orElseThrow();
     Optional<String> subject = Optional.ofNullable(view.caseItems().subjects().get(item.item()));
     String outcome = CaseItemPanel.outcome(view, item);
@@ -71,6 +87,7 @@ public record AgendaEntry(
     return new AgendaEntry(
         item.item(),
         number,
+        part,
         subject.orElse(label.title()),
         MeetingPage.address(view) + Urls.of("items", item.item()),
         (outcome.isEmpty() ? label.stepName() : outcome)
@@ -109,6 +126,7 @@ public record AgendaEntry(
     return new AgendaEntry(
         item.item().id(),
         number,
+        "",
         item.title(),
         BusinessPanel.url(
             view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id()),
@@ -119,6 +137,6 @@ public record AgendaEntry(
   }
 
   public String numbered() {
-    return number == 0 ? title : number + ". " + title;
+    return number == 0 ? title : number + part + ". " + title;
   }
 }
