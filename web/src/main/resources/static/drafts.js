@@ -25,7 +25,7 @@ class Draft {
   }
 
   content () {
-    return new URLSearchParams(new FormData(this.form)).toString()
+    return new URLSearchParams([...new FormData(this.form)].filter(([, value]) => typeof value === 'string')).toString()
   }
 
   // A form that is being submitted is saved, or accepted, by that request.

@@ -125,20 +125,23 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
     return new CaseLinkHandler(context.request()).linkNew(create(context, command), links);
   }
 
-  /** Executes the same work for several reviews of a case, or for none if any refuses it. */
+  /** Executes commands in turn, or none if any is refused. The last one names the operation. */
   public Outcome<CaseView> executeAll(
       TenantUser user, String reference, List<CaseCommand> commands, CommandOptions options) {
+    CaseCommand last = commands.get(commands.size() - 1);
     return runner.onCase(
         user,
         reference,
-        commands.get(0),
+        last,
         options,
         (context, opened) -> {
-          CaseView view = applyIfCurrent(context, opened, commands.get(0));
-          for (CaseCommand next : commands.subList(1, commands.size())) {
-            view = viewOf(context.request(), apply(context, context.openCase(reference), next));
+          requireCurrent(context, opened, last);
+          RequestContext.OpenedCase current = opened;
+          for (CaseCommand earlier : commands.subList(0, commands.size() - 1)) {
+            apply(context, current, earlier);
+            current = context.openCase(reference);
           }
-          return view;
+          return viewOf(context.request(), apply(context, current, last));
         },
         () -> view(user, reference));
   }
@@ -157,10 +160,15 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
 
   private CaseView applyIfCurrent(
       CommandContext context, RequestContext.OpenedCase opened, CaseCommand command) {
+    requireCurrent(context, opened, command);
+    return viewOf(context.request(), apply(context, opened, command));
+  }
+
+  private static void requireCurrent(
+      CommandContext context, RequestContext.OpenedCase opened, CaseCommand command) {
     if (context.isStale(command, opened.journal().head())) {
       throw new RollbackException(new Outcome.Changed<>(currentView(context.request(), opened)));
     }
-    return viewOf(context.request(), apply(context, opened, command));
   }
 
   /**

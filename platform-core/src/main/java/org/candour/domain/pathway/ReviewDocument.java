@@ -120,6 +120,14 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
     return question.document();
   }
 
+  /**
+   * Whether it is attached on this step's form: its own step's, or the one that its step is done
+   * with.
+   */
+  public boolean isOnFormOf(String stepId) {
+    return step.id().equals(stepId) || step.doneWith().equals(Optional.of(stepId));
+  }
+
   /** Whether each agency that is asked attaches its own. */
   public boolean isPerAgency() {
     return step.owner() instanceof Owner.ByAgency;

@@ -57,7 +57,7 @@ public record DocumentValidator(Assessment assessment, Journal journal, Validati
           .ifPresent(
               rule ->
                   result.addNewRequirement(
-                      missing(question).withRule(rule), Gaps.without(question)));
+                      missing((StepEvent) event, question).withRule(rule), Gaps.without(question)));
     } else if (value.open() instanceof Value.Document named && named.sha256().isEmpty()) {
       result.addViolation(
           Reason.input(
@@ -97,11 +97,17 @@ public record DocumentValidator(Assessment assessment, Journal journal, Validati
   }
 
   /** Reported as missing input, so that no rule's level or reason can stand in for the document. */
-  private static Reason missing(PathwayQuestion question) {
+  private Reason missing(StepEvent event, PathwayQuestion question) {
+    boolean attachedHere =
+        assessment
+            .review(event.review())
+            .flatMap(review -> ReviewDocument.find(review.type(), question.field().id()))
+            .filter(document -> document.isOnFormOf(event.step()))
+            .isPresent();
     return Reason.input(
             question.field().id(), "“" + question.field().label() + "” has not been attached.")
         .withRemedy(
-            question.isUpload()
+            attachedHere
                 ? "Attach it first."
                 : "Ask its author or the business unit to attach it.");
   }

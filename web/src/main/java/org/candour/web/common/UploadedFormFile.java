@@ -1,6 +1,7 @@
 package org.candour.web.common;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.proof.ByteString;
 
@@ -13,10 +14,15 @@ import org.candour.proof.ByteString;
 public record UploadedFormFile(String name, ByteString content, boolean tooLarge) {
   public static final String OF_REQUEST = "org.candour.web.file";
 
-  /** Returns the request's file, or empty if the user selected none. */
+  /** The files that the user selected, by the name of their field. */
+  public record Selected(Map<String, UploadedFormFile> byField) {}
+
+  /** Returns the file of a form that takes one, or empty if the user selected none. */
   public static Optional<UploadedFormFile> of(HttpServletRequest request) {
-    return request.getAttribute(OF_REQUEST) instanceof UploadedFormFile file
-        ? Optional.of(file).filter(uploadedFormFile -> !uploadedFormFile.name().isEmpty())
-        : Optional.empty();
+    return byField(request).values().stream().findFirst();
+  }
+
+  public static Map<String, UploadedFormFile> byField(HttpServletRequest request) {
+    return request.getAttribute(OF_REQUEST) instanceof Selected files ? files.byField() : Map.of();
   }
 }

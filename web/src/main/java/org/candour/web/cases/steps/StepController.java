@@ -3,6 +3,7 @@ package org.candour.web.cases.steps;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -12,11 +13,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
+import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -38,19 +43,23 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.JointReviews;
+import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ConcurrentEditNotice;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingTaskLinks;
+import org.candour.web.reviews.actions.StepPlanFields;
 import org.candour.web.reviews.reports.ReportSummary;
 
 /** Serves the form for each action on a step of a review. */
@@ -74,6 +83,9 @@ public class StepController extends AbstractController {
   @Inject CaseService caseService;
   @Inject NoticeService noticeService;
   @Inject EmailAvailability email;
+  @Inject AccessService accessService;
+  @Inject AttachmentService attachments;
+  @Inject HttpServletRequest request;
 
   /** The review id; empty for a duty of the case itself. */
   @PathParam("review")
@@ -227,6 +239,7 @@ public class StepController extends AbstractController {
   }
 
   @POST
+  @AcceptsFileUpload(besideAnswers = StepUploads.MAX_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
     return nextTask.after(user(), reference, () -> submit(data));
@@ -239,26 +252,68 @@ public class StepController extends AbstractController {
         act = DO;
         return sendNotice(view, data);
       }
-      return act.equals(NOTICES) ? sendNotices(view, data) : recordAction(view, data);
+      return act.equals(NOTICES)
+          ? sendNotices(view, data)
+          : attachAndRecord(view, data, UploadedFormFile.byField(request));
     } catch (NotOfferedException notOffered) {
       return alreadyDone(notOffered.view, data);
     }
   }
 
+  Response attachAndRecord(CaseView before, FormData sent, Map<String, UploadedFormFile> files) {
+    if (files.isEmpty()) {
+      return requireForm(before, sent)
+          .nothingToSave()
+          .map(error -> flow(before, sent).reject(sent, List.of(error)))
+          .orElseGet(() -> recordAction(before, sent));
+    }
+    List<FieldError> refused =
+        new StepUploads(attachments, before, new StepForm.Target(review, step, act))
+            .attach(requireForm(before, sent).documents(List.of()).uploads(), files, sent);
+    CaseView view = openCase();
+    // The user's own files are no reason to refuse their form as out of date.
+    FormData data = sent.is("seen", before.tag()) ? sent.with("seen", view.tag()) : sent;
+    return refused.isEmpty() ? recordAction(view, data) : flow(view, data).reject(data, refused);
+  }
+
   private Response recordAction(CaseView view, FormData data) {
+    StepForm form = requireForm(view, data);
     FormFlow flow = flow(view, data).reloading(() -> flow(openCase(), data));
     // Only a valid form has a command, which decides whether it needs a version tag.
-    return flow.ifValid(data, () -> execute(flow, view, data));
+    return flow.ifValid(
+        data, () -> form.completesStep() ? execute(flow, view, data) : savePlan(flow, form, data));
+  }
+
+  /** Shows the form again instead of redirecting, so that its other answers stay. */
+  private Response savePlan(FormFlow flow, StepForm form, FormData data) {
+    Optional<StepPlanFields> plan = form.plan().filter(StepPlanFields::isEntered);
+    if (plan.isEmpty()) {
+      return flow.show(data);
+    }
+    FormData rest = plan.get().cleared();
+    return flow.submit(
+        data,
+        options ->
+            caseService.execute(user(), reference, plan.get().command().orElseThrow(), options),
+        updated -> flow(updated, rest).show(rest));
   }
 
   private Response execute(FormFlow flow, CaseView view, FormData data) {
-    List<CaseCommand> commands = requireForm(view, data).commands();
+    StepForm form = requireForm(view, data);
+    List<CaseCommand> commands = form.commands();
     if (commands.get(0).requiresVersionCheck()) {
       flow.requiredVersion(view.tag());
     }
     return flow.submit(
         data,
-        options -> caseService.executeAll(user(), reference, commands, options),
+        options ->
+            caseService.executeAll(
+                user(),
+                reference,
+                Stream.concat(
+                        form.plan().flatMap(StepPlanFields::command).stream(), commands.stream())
+                    .toList(),
+                options),
         updated -> PageResponses.redirectTo(caseUrl(view), RecordedMessage.after(view, updated)));
   }
 
@@ -325,12 +380,18 @@ public class StepController extends AbstractController {
   }
 
   private FormFlow flow(CaseView view, FormData data) {
-    return requireForm(view, data).flow(() -> noticePanel(view));
+    return requireForm(view, data)
+        .flow(() -> noticePanel(view), () -> accessService.contacts(user(), reference));
   }
 
   private FormFlow noticeFlow(CaseView view) {
     return FormFlow.of(
-            form -> requireForm(view, FormData.empty()).page(form.errors(), noticePanel(view)))
+            form ->
+                requireForm(view, FormData.empty())
+                    .page(
+                        form.errors(),
+                        noticePanel(view),
+                        () -> accessService.contacts(user(), reference)))
         .version(view.tag());
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ProgressCommand;
@@ -45,6 +46,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
+import org.candour.web.reviews.actions.StepPlanFields;
 import org.candour.web.reviews.documents.StepDocuments;
 import org.candour.web.reviews.reports.ReportSummary;
 
@@ -102,20 +104,53 @@ final class StepForm {
         offer.act(), offer.step(), offer.label(), offer.refused(), options, offer.questions());
   }
 
-  /** Returns the flow of this submission. The notice is loaded only if the page is shown. */
-  FormFlow flow(Supplier<NoticePanel> notice) {
-    return FormFlow.of(form -> page(form.errors(), notice.get()))
-        .controls(optionControl(), agencyControl())
-        .check(data -> FormAnswers.allowingDepartures(questions(), data).errors())
-        .controls(dateField().control())
-        .check(dateField()::unconfirmedWarnings)
-        .controls(reasonControl())
+  /**
+   * Returns the flow of this submission. The notice and agencies are loaded only if the page is
+   * shown.
+   */
+  FormFlow flow(Supplier<NoticePanel> notice, Supplier<List<AgencyRepresentatives>> agencies) {
+    FormFlow flow = FormFlow.of(form -> page(form.errors(), notice.get(), agencies));
+    if (completesStep()) {
+      flow.controls(optionControl(), agencyControl())
+          .check(data -> FormAnswers.allowingDepartures(questions(), data).errors())
+          .controls(dateField().control())
+          .check(dateField()::unconfirmedWarnings)
+          .controls(reasonControl());
+    }
+    return flow.check(data -> plan().map(plan -> plan.errors(completesStep())).orElse(List.of()))
         .acceptingPastEvent()
         .refusals(reasons -> reasons.stream().map(this::atControl).toList())
         .version(view.tag());
   }
 
-  FormPage page(List<FieldError> errors, NoticePanel notice) {
+  /** The form's second button saves its documents and plan, and leaves the step open. */
+  boolean completesStep() {
+    return !formData.is("go", "save");
+  }
+
+  /** Returns the error for a form that is sent without files, if that leaves it nothing to do. */
+  Optional<FieldError> nothingToSave() {
+    if (completesStep() || plan().filter(StepPlanFields::isEntered).isPresent()) {
+      return Optional.empty();
+    }
+    return plan()
+        .map(plan -> FieldError.input("recommends", "Enter a recommendation or an action"))
+        .or(
+            () ->
+                documents(List.of()).uploads().stream()
+                    .findFirst()
+                    .map(upload -> FieldError.input(upload.id(), "Select a file")));
+  }
+
+  Optional<StepPlanFields> plan() {
+    return offer.act() == Act.DO || offer.act() == Act.DECIDE
+        ? StepPlanFields.of(view, target.review(), stepStatus.step(), formData)
+        : Optional.empty();
+  }
+
+  FormPage page(
+      List<FieldError> errors, NoticePanel notice, Supplier<List<AgencyRepresentatives>> agencies) {
+    StepDocuments documents = documents(errors);
     StepPage page =
         new StepPage(
             CaseHeader.name(view),
@@ -124,10 +159,11 @@ final class StepForm {
             offer.label(),
             briefing(),
             ChallengeList.atStep(view, target.review(), offer.step()),
-            documents(errors),
+            documents,
             notice,
             choice(),
-            fields(errors),
+            fields(documents, errors),
+            plan().map(plan -> plan.toView(agencies.get())).orElse(null),
             departsFromProcedure(),
             onlyBy());
     return new FormPage("cases/steps/step.vm", CaseHeader.subpage(view, offer.label()), page);
@@ -165,7 +201,9 @@ final class StepForm {
         OutstandingReturnsWarning.of(view, target.review(), offer.act()),
         referrals(),
         earlierDecisions(),
-        PlanSummary.of(view, target.review(), step),
+        plan().isPresent() && view.assessment().plan().ofReview(target.review()).isEmpty()
+            ? List.of()
+            : PlanSummary.of(view, target.review(), step),
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
         CaseHeader.scrutinyReportUrl(view));
   }
@@ -216,7 +254,7 @@ final class StepForm {
         legend(), visibleOptions().stream().map(option -> OptionView.of(option, picked)).toList());
   }
 
-  private StepPage.Fields fields(List<FieldError> errors) {
+  private StepPage.Fields fields(StepDocuments documents, List<FieldError> errors) {
     List<PathwayQuestion> asked =
         questionsFor(offer.options().stream().map(Offer.Choice::id).toList());
     boolean hidesSubjects =
@@ -229,7 +267,10 @@ final class StepForm {
         agencies(),
         dateField().toView(formData),
         asksReason(),
-        asked.stream().map(question -> question(question, errors)).toList(),
+        asked.stream()
+            .filter(question -> !documents.attaches(question))
+            .map(question -> question(question, errors))
+            .toList(),
         answeredByReport(),
         hidesSubjects,
         isJoint() ? joint().options() : List.of());
@@ -240,7 +281,7 @@ final class StepForm {
     return view.isReportOnly(target.review(), offer) ? owner.displayText() : "";
   }
 
-  private StepDocuments documents(List<FieldError> errors) {
+  StepDocuments documents(List<FieldError> errors) {
     if (offer.questions().isEmpty() && offer.act() != Act.DO) {
       return StepDocuments.NONE;
     }
@@ -385,7 +426,13 @@ final class StepForm {
     boolean asked =
         field.equals(ReviewDocument.OUTSIDE_REPORT)
             || offer.questions().stream().anyMatch(question -> question.field().id().equals(field));
-    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
+    String control = asked ? FormAnswers.ANSWER + field : ownField(field);
+    return plan()
+        .filter(
+            plan ->
+                plan.isEntered() && control.isEmpty() && !field.isEmpty() && !field.equals("step"))
+        .map(plan -> plan.atControl(reason))
+        .orElseGet(() -> FieldError.of(reason, control));
   }
 
   private String ownField(String field) {

@@ -10,13 +10,16 @@ import org.candour.web.common.ReasonView;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
+import org.candour.web.reviews.actions.AddActionsPage;
 import org.candour.web.reviews.documents.StepDocuments;
 import org.candour.web.reviews.reports.ReportSummary;
+import org.jspecify.annotations.Nullable;
 
 /**
  * View model of the form for one action on a step.
  *
  * @param notice the email panel, if the step is a notice
+ * @param plan the fields for recommendations and actions; null if the form has none
  * @param departs whether the action or one of its options needs a reason for not following the
  *     procedure
  * @param onlyBy who must do it, if the user can only report it; otherwise empty
@@ -32,9 +35,14 @@ public record StepPage(
     NoticePanel notice,
     Choice choice,
     Fields fields,
+    @Nullable AddActionsPage plan,
     boolean departs,
     String onlyBy) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
+
+  public boolean asksForPlan() {
+    return plan != null;
+  }
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
   public String files() {

@@ -248,7 +248,7 @@ public final class FormFlow {
     if (data.fields().containsKey(FormBaseline.FIELD)) {
       throw new BadRequestException("A form that edits stored values must be merged first");
     }
-    List<FieldError> errors = checks.stream().flatMap(check -> check.apply(data).stream()).toList();
+    List<FieldError> errors = errors(data);
     if (!errors.isEmpty()) {
       return reject(data, errors);
     }
@@ -266,6 +266,16 @@ public final class FormFlow {
           page);
     }
     return action.get();
+  }
+
+  /** Returns what its checks find, so that another form can include its fields. */
+  public List<FieldError> errors(FormData data) {
+    return checks.stream().flatMap(check -> check.apply(data).stream()).distinct().toList();
+  }
+
+  /** Places refusals at its controls. */
+  public List<FieldError> place(List<Reason> reasons) {
+    return placement.apply(reasons);
   }
 
   /** Shows the form again with errors that were found outside its checks. */
@@ -291,7 +301,7 @@ public final class FormFlow {
     if (outcome instanceof Outcome.Done<T> done) {
       return onSuccess.apply(done.result());
     }
-    List<FieldError> errors = placement.apply(FailureReasons.of(outcome));
+    List<FieldError> errors = place(FailureReasons.of(outcome));
     FormFlow current = afterFailure.get().editing(stored);
     return outcome instanceof Outcome.Refused<T>
         ? current.reject(data, errors)

@@ -38,7 +38,7 @@ public class FormBodyFilter implements ContainerRequestFilter {
   public static final int NARRATIVES = 768 * 1024;
 
   /** Request property holding the form body, for pages that show the input again. */
-  private static final String SENT = "org.candour.web.sent";
+  public static final String SENT = "org.candour.web.sent";
 
   private static final int DEFAULT_MAX_BYTES = 64 * 1024;
 

@@ -30,7 +30,6 @@ public record RawPostedForm(String token, String title, Map<String, List<String>
   /** Hidden field holding the CSRF token. */
   static final String TOKEN = "csrf";
 
-  private static final int MAX_FIELD_LENGTH = 4_000;
   private static final int MAX_FIELDS = 5_000;
 
   /** Maximum total characters of field names and values in a multipart form. */
@@ -82,7 +81,7 @@ public record RawPostedForm(String token, String title, Map<String, List<String>
         return Optional.empty();
       }
       String name = file.isPresent() ? FILES : part.get().name();
-      String value = file.isPresent() ? file.get() : part.get().text(MAX_FIELD_LENGTH);
+      String value = file.isPresent() ? file.get() : part.get().text(MAX_MULTIPART_TEXT);
       left -= name.length() + value.length();
       if (left < 0) {
         return Optional.empty();

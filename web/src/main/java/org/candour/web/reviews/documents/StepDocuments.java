@@ -56,7 +56,7 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
     return new StepDocuments(
         toRead(view, review, step),
         Stream.concat(ReviewDocument.of(review.type()).stream(), outsideReport.stream())
-            .filter(document -> document.step().id().equals(step) && !view.caller().closed())
+            .filter(document -> document.isOnFormOf(step) && !view.caller().closed())
             .filter(
                 document ->
                     document
@@ -68,6 +68,11 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
             .map(document -> UploadForm.of(view, review, document, agencies, page, errors))
             .filter(upload -> !upload.targets().isEmpty())
             .toList());
+  }
+
+  /** Whether the form attaches this question's document, and so concerns its latest version. */
+  public boolean attaches(PathwayQuestion question) {
+    return uploads.stream().anyMatch(upload -> upload.document().equals(question.field().id()));
   }
 
   /** Builds it for a decision at a meeting, where a document is attached on its own page. */

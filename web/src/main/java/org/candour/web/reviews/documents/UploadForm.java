@@ -63,7 +63,8 @@ public record UploadForm(
         id,
         document.name(),
         question.field().hint().orElse(""),
-        question.rule().isPresent(),
+        question.rule().isPresent()
+            || (document.step().doneWith().isPresent() && !document.signOffs().isEmpty()),
         owners.stream()
             .flatMap(agency -> documents.latest(document.id(), agency).stream())
             .map(version -> link(view, version, owners.size() > 1))
@@ -96,6 +97,15 @@ public record UploadForm(
             .toList(),
         page.substring(base.length()),
         FieldError.messageFor(id, errors));
+  }
+
+  public String document() {
+    return id.substring(FormAnswers.ANSWER.length());
+  }
+
+  /** Returns the name of its input on a step's form. */
+  public String field() {
+    return "file-" + id;
   }
 
   private static Link link(CaseView view, DocumentVersion version, boolean withAgency) {

@@ -42,7 +42,8 @@ class EscalationFormTest {
 
   @Test
   void says_who_it_goes_to_and_asks_only_why() {
-    String html = TestPageRenderer.html(form(FormData.empty()).flow(NoticePanel::none).show());
+    String html =
+        TestPageRenderer.html(form(FormData.empty()).flow(NoticePanel::none, List::of).show());
 
     assertTrue(html.contains("Escalate to Chief Executive"), html);
     assertTrue(html.contains("name=\"reason\""), html);
@@ -53,7 +54,7 @@ class EscalationFormTest {
   void requires_a_reason() {
     assertEquals(
         List.of("Enter why it is being escalated"),
-        FlowErrors.of(form(because("")).flow(NoticePanel::none), because("")).stream()
+        FlowErrors.of(form(because("")).flow(NoticePanel::none, List::of), because("")).stream()
             .map(w -> w.reason().message())
             .toList());
   }

@@ -2,6 +2,7 @@ package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
@@ -80,7 +81,7 @@ class MemberResponseFormTest {
         .singleElement()
         .asString()
         .endsWith("/screen/decide");
-    assertThat(TestPageRenderer.html(form.flow(NoticePanel::none).show()))
+    assertThat(TestPageRenderer.html(form.flow(NoticePanel::none, List::of).show()))
         .contains("Each member responds here");
     assertThat(form.command())
         .isEqualTo(

@@ -52,7 +52,7 @@ class NoticePanelTest {
         StepForm.of(view, new StepForm.Target("review-1", offer.step(), "do"), FormData.empty())
             .orElseThrow();
     return TestPageRenderer.html(
-        form.flow(() -> NoticePanel.of(notice, "/notice", "/mail#not-sent")).show());
+        form.flow(() -> NoticePanel.of(notice, "/notice", "/mail#not-sent"), List::of).show());
   }
 
   private static final String OTHERS = "We cannot email the following.";

@@ -96,7 +96,7 @@ class ScrutinyRecordTest {
                 FormData.empty())
             .orElseThrow();
     assertThat(recordPage(audit.view())).contains(LINK);
-    assertThat(TestPageRenderer.html(task.flow(NoticePanel::none).show())).contains(LINK);
+    assertThat(TestPageRenderer.html(task.flow(NoticePanel::none, List::of).show())).contains(LINK);
     assertThat(CaseHeader.scrutinyReportUrl(audit.seenBy(audit.contactFor("education")))).isEmpty();
   }
 

@@ -2,6 +2,7 @@ package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -41,7 +42,7 @@ class SettlementFormTest {
 
     assertThat(form.initialData().text("answer-reasons")).isEqualTo("It was serious.");
     assertThat(form.initialData().text("answer-recurrent-themes")).isEqualTo("yes");
-    assertThat(TestPageRenderer.html(form.flow(NoticePanel::none).show()))
+    assertThat(TestPageRenderer.html(form.flow(NoticePanel::none, List::of).show()))
         .contains("Proposed but not agreed: ", "Too soon.", "It was serious.")
         .containsPattern("value=\"lcspr\"[^>]* checked");
   }

@@ -220,7 +220,7 @@ class StepFormTest {
   }
 
   private static FormFlow flow(CaseView view, Offer offer, FormData data) {
-    return StepForm.of(view, target(offer), data).orElseThrow().flow(NoticePanel::none);
+    return StepForm.of(view, target(offer), data).orElseThrow().flow(NoticePanel::none, List::of);
   }
 
   private static String render(CaseView view, Offer offer) {

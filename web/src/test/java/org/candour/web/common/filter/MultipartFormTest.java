@@ -4,18 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import org.candour.proof.ByteString;
 import org.candour.web.common.UploadedFormFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A form with a file")
-class SingleFileMultipartFormTest {
+class MultipartFormTest {
   private static final String LINE = "----WebKitFormBoundary7MA4YWxkTrZu0gW";
 
   /** Builds a multipart form with a field, the given file and a second field. */
@@ -51,26 +53,26 @@ class SingleFileMultipartFormTest {
     return all;
   }
 
-  private static SingleFileMultipartForm read(byte[] sent, int maximum) throws IOException {
-    return SingleFileMultipartForm.of(new ByteArrayInputStream(sent), LINE, maximum);
+  private static MultipartForm read(byte[] sent, int maximum) throws IOException {
+    return MultipartForm.of(new ByteArrayInputStream(sent), LINE, maximum);
   }
 
   @Test
   void keeps_every_byte_of_the_file_and_every_letter_of_the_fields() throws IOException {
-    SingleFileMultipartForm both = read(form(everyByte()), 256);
-    assertEquals("part=%C3%A0+%26+b", both.form());
-    UploadedFormFile file = both.file().orElseThrow();
+    MultipartForm both = read(form(everyByte()), 256);
+    assertEquals("part=%C3%A0+%26+b&last=", both.form());
+    UploadedFormFile file = Objects.requireNonNull(both.files().get("file"));
     assertEquals("Café.yaml", file.name());
     assertArrayEquals(everyByte(), file.content().array());
     assertFalse(file.tooLarge());
   }
 
   @Test
-  void reports_an_oversized_file_and_keeps_the_fields_before_it() throws IOException {
-    SingleFileMultipartForm both = read(form(everyByte()), 255);
-    assertEquals("part=%C3%A0+%26+b", both.form());
-    assertTrue(both.file().orElseThrow().tooLarge());
-    assertEquals(0, both.file().orElseThrow().content().length());
+  void reports_an_oversized_file_and_keeps_the_fields_around_it() throws IOException {
+    MultipartForm both = read(form(everyByte()), 255);
+    assertEquals("part=%C3%A0+%26+b&last=", both.form());
+    assertEquals(
+        Map.of("file", new UploadedFormFile("Café.yaml", ByteString.utf8(""), true)), both.files());
   }
 
   @Test
