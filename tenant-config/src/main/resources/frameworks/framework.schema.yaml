@@ -83,7 +83,7 @@ x-key-groups:
   added in 1 1: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]
   # The same for every release so far.
-  unreleased: []
+  unreleased: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -677,7 +677,7 @@ $defs:
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
           account of what happened, how people are being kept safe, parallel proceedings, whether the review is delayed,
-          reasons for the delay, involvement of the agency,
+          reasons for the delay, involvement of the agency, terms of the review, start of the period under review, end of the period under review,
           reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,
@@ -793,7 +793,7 @@ $defs:
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
           account of what happened, how people are being kept safe, parallel proceedings, whether the review is delayed,
-          reasons for the delay, involvement of the agency,
+          reasons for the delay, involvement of the agency, terms of the review, start of the period under review, end of the period under review,
           reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
           date of birth of someone in the case, date of death of someone in the case, address of someone in the case,

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Chair;
@@ -224,15 +223,22 @@ public sealed interface Owner {
    * Every agency of the framework, or every agency with a tag, whether involved or not.
    *
    * @param tag empty for all agencies
+   * @param withInvolved whether any other organisation that the review involves is asked too
    */
-  record EveryAgency(Optional<String> tag, String name) implements ByAgency {
+  record EveryAgency(Optional<String> tag, String name, boolean withInvolved) implements ByAgency {
+    public EveryAgency(Optional<String> tag, String name) {
+      this(tag, name, false);
+    }
+
     @Override
     public SortedSet<String> asked(Set<String> involved, Register register) {
-      return register.agencies().stream()
+      SortedSet<String> asked = new TreeSet<>(withInvolved ? involved : Set.of());
+      register.agencies().stream()
           .filter(agency -> !agency.isOrganisation())
           .filter(agency -> tag.map(agency.tags()::contains).orElse(!agency.isOutsidePartnership()))
           .map(Agency::id)
-          .collect(Collectors.toCollection(TreeSet::new));
+          .forEach(asked::add);
+      return asked;
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
@@ -168,7 +169,8 @@ record BlindSteps(CaseReader reader, Assessment whole) {
     }
 
     private static boolean namesItsStep(JournalEvent event) {
-      return (event instanceof Recommended recommended && recommended.step().isPresent())
+      return event instanceof AgencyEvent.AgenciesAsked
+          || (event instanceof Recommended recommended && recommended.step().isPresent())
           || (event instanceof ActionAgreed agreed && agreed.step().isPresent())
           || (event instanceof FileAttached file && file.of().isPresent());
     }

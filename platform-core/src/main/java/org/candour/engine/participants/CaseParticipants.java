@@ -376,7 +376,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   private static List<Owner> responsibleParty(
       StepStatus status, ReviewStatus review, Framework framework) {
     return status.step().owner() instanceof Owner.EveryAgency every
-        ? every.asked(Set.of(), framework.register()).stream()
+        ? every.asked(status.agencies(), framework.register()).stream()
             .filter(agency -> !status.isDone() && !status.byAgency().containsKey(agency))
             .filter(agency -> mayBeAsked(agency, status.step(), review))
             .<Owner>map(agency -> new Owner.OfAgency(agency, every.name()))

@@ -129,7 +129,12 @@ public final class ReferenceOptions {
           Stream.of(new PolicyFormOption("each involved agency", "Each involved organisation", ""));
       case "every" ->
           Stream.concat(
-              Stream.of(new PolicyFormOption("every agency", "Every organisation", "")),
+              Stream.of(
+                  new PolicyFormOption("every agency", "Every organisation", ""),
+                  new PolicyFormOption(
+                      "every agency and involved organisation",
+                      "Every organisation, and any school or other service that is involved",
+                      "")),
               all("tags", "every ", name -> "Each of " + name, "Each organisation separately"));
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
       case "request" ->

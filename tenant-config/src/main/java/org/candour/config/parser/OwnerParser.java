@@ -17,6 +17,7 @@ final class OwnerParser {
   private static final String CHAIR_OF = "chair of ";
   private static final String EVERY = "every ";
   private static final String EACH_INVOLVED = "each involved agency";
+  private static final String EVERY_AND_INVOLVED = "every agency and involved organisation";
 
   /**
    * The accepted phrases for a review's involved agencies as recipients. Those for the referrer
@@ -58,6 +59,9 @@ final class OwnerParser {
     String id = reference.text();
     if (id.equals(EACH_INVOLVED)) {
       return new Owner.EachInvolvedAgency("each involved agency");
+    }
+    if (id.equals(EVERY_AND_INVOLVED)) {
+      return new Owner.EveryAgency(Optional.empty(), id, true);
     }
     if (id.startsWith(EVERY)) {
       return every(new YamlNode.Text(reference.location(), id.substring(EVERY.length())));

@@ -111,7 +111,9 @@ final class ReturnRequestHandler {
       throw RollbackException.refused(
           Reason.input("answers", "This request completes no step, so it takes no answers."));
     }
-    amend(request, agencies.isEmpty() ? owing() : agencies);
+    // The request that opens the returns goes to those whom the policy asks, as well as those
+    // selected.
+    amend(request, agencies.isEmpty() || requestStep.isPresent() ? owing() : agencies);
 
     Set<String> notified = new TreeSet<>(outstanding());
     notified.removeAll(outstandingBefore);

@@ -76,11 +76,14 @@ public class AgencyRequestController extends AbstractController {
     return requestFlow(
             view, new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()))
         .show(
-            AgencyRequestForm.withContacts(
-                organisationService
-                    .view(user())
-                    .orElseThrow(NotFoundException::new)
-                    .proposedContacts(view)));
+            TermsOfReview.addTo(
+                AgencyRequestForm.withContacts(
+                    organisationService
+                        .view(user())
+                        .orElseThrow(NotFoundException::new)
+                        .proposedContacts(view)),
+                view,
+                target));
   }
 
   /** Requests or chases returns, according to the {@code do} field. */
