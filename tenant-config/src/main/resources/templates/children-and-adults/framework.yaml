@@ -405,10 +405,11 @@ reviews:
         level: refuse
         set by case: The law does not set a deadline.
       family-invited:
-        duty: Family invited to take part
-        task: Invite the family to take part
-        done: Family invited to take part
+        duty: Family told and invited to take part
+        task: Tell the family and invite them to take part
+        done: Family told and invited to take part
         who: business-manager
+        guidance: ["Add a note of anything that they contribute."]
         for each: family member
         stage: Review
         after: [{ decision: local-review }]
@@ -419,10 +420,10 @@ reviews:
         assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies. The family is also shown the report and told the publication date.
         set by case: Guidance does not set a deadline.
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, makes: family contact }
-      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, replaced by: the record }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner, guidance: ["Add a note of anything that they contribute."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, replaced by: the record }
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -505,6 +506,7 @@ reviews:
         asks:
           review-report: { name: Review report, takes: document, rule: NA-C-21, signs off: draft-report }
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: NA-C-21 }
+          required-content: { name: Does the report summarise the recommended improvements and analyse any systemic or underlying reasons?, takes: yes or no, personal: no, for: signed-off, must be: yes, newly required: yes, rule: NA-C-21 }
         set by case: The policy does not set a deadline.
       report:
         duty: Report completed
@@ -512,6 +514,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        done with: report-sign-off
         phase: Local child safeguarding practice review, drafting
         stage: Review
         after: [reviewer-appointed, { report-sign-off: signed-off }]
@@ -520,8 +523,8 @@ reviews:
         cites: "Regulations, regulation 15"
         level: refuse
         asks:
-          recommended: { name: What improvements does the report recommend?, takes: text, rule: NA-C-21 }
-          underlying: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: NA-C-21 }
+          recommended: { name: What improvements does the report recommend?, takes: text, rule: NA-C-21, replaced by: the record }
+          underlying: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: NA-C-21, replaced by: the record }
         set by case: In time for publication.
       report-sent:
         duty: Report sent to the Secretary of State and the national Panel
@@ -776,6 +779,7 @@ reviews:
         task: Invite the adult or family to take part
         done: Adult or family invited to take part
         who: business-manager
+        guidance: ["Add a note of anything that they contribute."]
         for each: family member
         stage: Review
         after: [{ decision: adult-review }]
@@ -785,9 +789,9 @@ reviews:
         level: warn
         assumed: This is based on the guidance as quoted in boards' own policies.
         set by case: Guidance does not set a deadline.
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: adult-review }], rule: NA-A-08, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: adult-review }], rule: NA-A-14, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: adult-review }], rule: NA-A-14, for each: practitioner }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: adult-review }], rule: NA-A-08, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: adult-review }], rule: NA-A-14, for each: practitioner, guidance: ["Add a note of anything that they contribute."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: adult-review }], rule: NA-A-14, replaced by: the record }
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -877,6 +881,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        done with: report-sign-off
         phase: Safeguarding Adult Review, drafting
         stage: Review
         clock: Report due
@@ -1054,11 +1059,11 @@ reviews:
         assumed: We could not find a source that confirms this.
         tells: home-office
         set by case: We found no deadline in the guidance.
-      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: practitioner }
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, replaced by: the record }
+      family-invited: { duty: Family told and invited to contribute, task: Tell the family and invite them to contribute, done: Family told and invited to contribute, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: family member, guidance: ["Add a note of anything that they contribute."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, replaced by: the record }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: practitioner, guidance: ["Add a note of anything that they contribute."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, replaced by: the record }
       chair-appointed:
         duty: Independent chair appointed
         task: Appoint the independent chair
@@ -1159,6 +1164,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        done with: report-sign-off
         phase: Domestic abuse related death review, drafting
         stage: Review
         clock: Report due

@@ -1,7 +1,7 @@
 # How framework.yaml and examples.yaml are cut down to what a partnership covers.
 
 # Shown with the offer of this edition to a partnership that began from an earlier one.
-changes: This update brings in corrections to the template that your policy began from. Those who decide on a review now answer its criteria themselves, whatever the referrer said. The policy also says what each case detail is, and which deadline the figures measure. It adds ways to work with other areas, including a review led by another area and a register of learning from elsewhere.
+changes: This update gives a full review fewer tasks. Telling the family, inviting them and recording what they say are one task, as are inviting and hearing practitioners. Signing off a report completes it, and those who sign off a child’s review confirm that it has the content that the regulations require. If your policy began from the first edition, the update also has those who decide on a review answer its criteria themselves, says what each case detail is, and adds ways to work with other areas.
 
 # A partnership that has removed a part's `review` is offered no new sections of that part.
 parts:
