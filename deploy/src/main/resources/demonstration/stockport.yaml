@@ -154,17 +154,13 @@
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [police-service, education-service, youth-offending] }
     - { by: fiona-grant, do: take-part, agency: police-service, person: alan-dixon, contact: true }
     - { by: fiona-grant, do: take-part, agency: education-service, person: sadia-rahman, contact: true }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: police-service, answer: involved, basis: report, happened: T-40 10:00, answers: { representative: "Alan Dixon" } }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: education-service, answer: involved, basis: report, happened: T-39 10:00, answers: { representative: "Sadia Rahman" } }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: youth-offending, answer: involved, basis: report, happened: T-39 10:30, answers: { representative: "The head of the youth offending service" } }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: childrens-social-care, answer: not-involved, basis: report, happened: T-39 11:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: safeguarding-children-unit, answer: not-involved, basis: report, happened: T-39 11:10 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: health-services, answer: not-involved, basis: report, happened: T-39 11:30 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: probation, answer: not-involved, basis: report, happened: T-39 14:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: housing, answer: not-involved, basis: report, happened: T-39 14:20 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: voluntary-sector, answer: not-involved, basis: report, happened: T-39 15:00 }
-    - { by: ben-yardley, attach: Terms of reference.docx, review: review-1, step: dates-circulated, document: review-terms, says: ["The review covers the last 12 months.", "It asks what each agency knew, and what it shared."] }
     - { by: ben-yardley, do: do-step, review: review-1, step: dates-circulated, basis: report, happened: T-38 10:00, answers: { chronologies-by: T+3 } }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: childrens-social-care, answer: not-involved, basis: report, happened: T-37 11:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: safeguarding-children-unit, answer: not-involved, basis: report, happened: T-37 11:10 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: health-services, answer: not-involved, basis: report, happened: T-37 11:30 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: probation, answer: not-involved, basis: report, happened: T-37 14:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: housing, answer: not-involved, basis: report, happened: T-37 14:20 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: voluntary-sector, answer: not-involved, basis: report, happened: T-37 15:00 }
     - by: fiona-grant
       do: do-step
       review: review-1
@@ -174,6 +170,7 @@
       basis: report
       happened: T-20 09:00
       answers:
+        representative: Alan Dixon
         chronology:
           - { day: T-181, event: A neighbour reported shouting. An officer attended and found no injuries., subject-seen: false, source: Incident log }
           - { day: T-97, event: A school liaison officer gave a talk on online safety. Jordan stayed behind to ask about an account., subject-seen: true, source: Officer's notebook }
@@ -188,6 +185,7 @@
       basis: report
       happened: T-16 15:00
       answers:
+        representative: The head of the youth offending service
         chronology:
           - { day: T-140, event: First session of a six-week online safety course., subject-seen: true, source: Case file }
           - { day: T-101, event: The course ended. His worker noted a new online friend whom the family had not met., subject-seen: true, key-event: true, source: Case file }

@@ -18,7 +18,7 @@ examples:
     rows:
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: reason }, then: { refused: [ST-F-04] } }
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: safeguarding-lead }, then: { refused: [ST-F-03] } }
-      - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: lead-view }, then: { refused: [ST-F-03] } }
+      - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: lead-view }, then: { marked: { note: none } } }
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: significant-learning }, then: { refused: [ST-E-02] } }
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: child-name }, then: { refused: [ST-F-11] } }
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: family }, then: { refused: [ST-F-11] } }
@@ -199,8 +199,8 @@ examples:
     rules: [ST-I-01]
     from: panel-day
     rows:
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { panel-decision: met, chronologies: waits, agency-checks: open }, quorum: not set, vote: not set } }
-      - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { panel-decision: met, agency-checks: not asked, findings: not asked, service-director-recommendation: not asked } } }
+      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { panel-decision: met, chronologies: waits, dates-circulated: open }, quorum: not set, vote: not set } }
+      - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { panel-decision: met, chronologies: not asked, malr-sign-off: not asked, service-director-recommendation: not asked } } }
       - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: reasons }, then: { refused: [ST-I-01] } }
       - { when: { decide: panel-decision, option: malr, by: service-director }, then: { refused: [ST-I-01] } }
 
@@ -217,7 +217,6 @@ examples:
       - { name: One meeting is enough, when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], answers: { first-meeting: 2026-04-14, second-meeting: none } }, then: { marked: { note: none } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: [new-learning, proportionate-response, good-practice] }, then: { marked: { note: none } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: issues }, then: { marked: { note: [ST-G-08] } } }
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: terms-of-reference }, then: { marked: { note: [ST-G-08] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-from }, then: { marked: { note: [ST-L-03] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-to }, then: { marked: { note: [ST-L-03] } } }
       - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: [issues, terms-of-reference, period-from, period-to, first-meeting, second-meeting] }, then: { marked: { note: none } } }
@@ -226,7 +225,7 @@ examples:
     name: The panel puts the case forward to be considered for a Serious Case Review
     from: panel-day
     when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
-    then: { steps: { consideration-meeting: open, service-director-recommendation: waits, chair-decision: waits, agency-checks: not asked, other-review-started: waits } }
+    then: { steps: { consideration-meeting: open, service-director-recommendation: waits, chair-decision: waits, chronologies: not asked, other-review-started: waits } }
 
   consideration-panel:
     name: After a panel chaired by the Head of Safeguarding, the consideration panel meets under the Service Director
@@ -269,7 +268,7 @@ examples:
     from: panel-day
     rows:
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, method-endorsed: not asked, other-review-started: not asked, dates-circulated: open } } }
-      - { when: { decide: panel-decision, option: other-form, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, agency-checks: not asked, dates-circulated: not asked } } }
+      - { when: { decide: panel-decision, option: other-form, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, chronologies: not asked, dates-circulated: not asked } } }
       - { when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { method-endorsed: not asked, dates-circulated: not asked } } }
       - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, method-endorsed: not asked, other-review-started: not asked, dates-circulated: not asked } } }
 
@@ -362,8 +361,8 @@ examples:
     from: recommended
     given: [{ decide: chair-decision, option: other-form }, { do: other-review-started }]
     rows:
-      - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { scr-commissioned: open, other-review-started: not asked, malr-draft: not asked, findings: not asked, other-publication: not asked, action-plan-circulated: not asked } } }
-      - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { malr-draft: open } } }
+      - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { scr-commissioned: open, other-review-started: not asked, malr-draft: not asked, malr-sign-off: not asked, other-publication: not asked, action-plan-circulated: not asked } } }
+      - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { malr-sign-off: open } } }
 
   overturned-for-good:
     name: A decision overturned by the national panel cannot be made again
@@ -433,8 +432,7 @@ examples:
     given: [{ decide: chair-decision, option: scr }, { reach: scr-scope-agreed }]
     rows:
       - { when: { do: scr-scope-agreed }, then: { steps: { scr-draft: open } } }
-      - { when: { do: scr-scope-agreed, without: [scr-method, scr-terms] }, then: { steps: { scr-scope-agreed: met } } }
-      - { when: { do: scr-scope-agreed, without: scr-interviews }, then: { refused: [ST-G-02] } }
+      - { when: { do: scr-scope-agreed, without: [scr-method, scr-terms, scr-interviews] }, then: { steps: { scr-scope-agreed: met } } }
       - { when: { do: scr-scope-agreed, without: scr-terms-document }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, by: housing }, then: { refused: [ST-G-02] } }
 
@@ -514,7 +512,7 @@ examples:
     rules: [ST-G-02, ST-S-01]
     from: scr-carried-out
     when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }
-    then: { steps: { family-shown-report: open, family-told-date: waits, scr-published: not asked } }
+    then: { steps: { family-shown-report: open, family-told-date: not asked, scr-published: not asked } }
 
   scr-revised:
     name: A version of the Serious Case Review attached after sign-off goes to the Board again
@@ -530,7 +528,7 @@ examples:
     from: scr-signed-off
     rows:
       - { when: { do: scr-publication, answers: { publication: yes } }, then: { steps: { scr-published: open, family-told-date: open } } }
-      - { when: { do: scr-publication, answers: { publication: no } }, then: { steps: { scr-published: not asked } } }
+      - { when: { do: scr-publication, answers: { publication: no } }, then: { steps: { scr-published: not asked, family-told-date: not asked } } }
       - { when: { do: scr-publication, by: service-director }, then: { refused: [ST-G-02] } }
 
   scr-published:
@@ -568,7 +566,7 @@ examples:
     from: other-form
     given: [{ endorse: method-endorsed, outcome: endorsed }]
     rows:
-      - { when: { do: other-review-started, answers: { independent-lead: Ann Example } }, then: { steps: { malr-draft: open, findings: waits, other-publication: waits } } }
+      - { when: { do: other-review-started, answers: { independent-lead: Ann Example } }, then: { steps: { malr-sign-off: open, other-publication: waits } } }
       - { when: { do: other-review-started, without: independent-lead }, then: { marked: { note: none } } }
 
   method-chosen:
@@ -588,52 +586,54 @@ examples:
     rules: [ST-I-08]
     from: panel-day
     when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
-    then: { steps: { agency-checks: open, dates-circulated: open, chronologies: waits, findings: waits } }
+    then: { steps: { agency-checks: not asked, dates-circulated: open, chronologies: waits, malr-sign-off: waits } }
 
   malr-needs-terms:
-    name: A learning review cannot begin without terms of reference
+    name: The panel cannot begin a learning review without terms of reference
     rules: [ST-M-04]
-    from: malr
-    when: { do: dates-circulated, without: review-terms }
+    from: panel-day
+    when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: terms-of-reference }
     then: { refused: [ST-M-04] }
 
   agency-checks:
-    name: Checks go to every agency, and any that was involved is automatically asked for a chronology
-    rules: [ST-G-06, ST-L-01]
+    name: One return goes to every agency, and to any other organisation that is selected
+    rules: [ST-G-06, ST-L-01, ST-L-05]
     from: malr
-    given: [{ involve: [housing, health-services] }, { do: dates-circulated }]
+    given: [{ do: dates-circulated, without: review-terms }]
     rows:
-      - { name: Outstanding checks do not hold up other agencies, when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { agency-checks: open, chronologies: open } } }
-      - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { steps: { agency-checks: open } } }
-      - { when: { by: education-service, do: chronologies, answer: chronology }, then: { refused: [integrity] } }
-      - { when: { by: education-service, do: agency-checks, answer: involved }, then: { steps: { agency-checks: open } } }
-      - { when: { by: housing, do: agency-checks, agency: health-services }, then: { refused: [ST-G-06] } }
+      - { when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { chronologies: open } } }
+      - { when: { by: education-service, do: chronologies, answer: not-involved }, then: { steps: { chronologies: open } } }
+      - { when: { by: other-areas, do: chronologies, answer: chronology }, then: { refused: [ST-G-06] } }
+      - { when: { by: housing, do: chronologies, agency: health-services }, then: { refused: [ST-G-06] } }
+      - { name: An integration can still send a separate check, when: { by: housing, do: agency-checks, answer: involved }, then: { marked: { note: none } } }
+      - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { marked: { note: none } } }
 
   every-agency-has-answered:
     name: The checks are complete once every listed agency has replied, whether or not it was involved
     rules: [ST-G-06, ST-L-01]
     from: malr
     given:
-      - { by: safeguarding-children-unit, do: agency-checks, answer: not-involved }
-      - { by: childrens-social-care, do: agency-checks, answer: not-involved }
-      - { by: police-service, do: agency-checks, answer: not-involved }
-      - { by: education-service, do: agency-checks, answer: not-involved }
-      - { by: health-services, do: agency-checks, answer: not-involved }
-      - { by: youth-offending, do: agency-checks, answer: not-involved }
-      - { by: probation, do: agency-checks, answer: not-involved }
-      - { by: voluntary-sector, do: agency-checks, answer: not-involved }
+      - { do: dates-circulated }
+      - { by: safeguarding-children-unit, do: chronologies, answer: not-involved }
+      - { by: childrens-social-care, do: chronologies, answer: not-involved }
+      - { by: police-service, do: chronologies, answer: not-involved }
+      - { by: education-service, do: chronologies, answer: not-involved }
+      - { by: health-services, do: chronologies, answer: not-involved }
+      - { by: youth-offending, do: chronologies, answer: not-involved }
+      - { by: probation, do: chronologies, answer: not-involved }
+      - { by: voluntary-sector, do: chronologies, answer: not-involved }
     rows:
-      - { when: { by: housing, do: agency-checks, answer: involved }, then: { steps: { agency-checks: met } } }
-      - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { steps: { agency-checks: met } } }
-
-  involved-by-its-answer:
-    name: Only an agency that confirms it was involved must send a chronology
-    rules: [ST-G-03, ST-L-05]
-    from: malr
-    given: [{ do: dates-circulated }, { by: housing, do: agency-checks, answer: involved }, { by: probation, do: agency-checks, answer: not-involved }]
-    rows:
+      - { then: { steps: { chronologies: open } } }
       - { when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { chronologies: met } } }
-      - { when: { by: probation, do: chronologies, answer: chronology }, then: { refused: [integrity] } }
+      - { when: { by: housing, do: chronologies, answer: not-involved }, then: { steps: { chronologies: met } } }
+
+  another-organisation-is-asked:
+    name: An organisation that is selected owes a return too, although it is not one of the Board's agencies
+    rules: [ST-L-05]
+    from: malr
+    given: [{ involve: [other-areas] }, { do: dates-circulated }]
+    when: { by: other-areas, do: chronologies, answer: chronology }
+    then: { steps: { chronologies: open } }
 
   no-checks-before-the-panel:
     name: Agency checks cannot start before the panel has decided
@@ -641,35 +641,24 @@ examples:
     from: panel-day
     given: [{ involve: [housing] }]
     rows:
-      - { when: { by: housing, do: agency-checks, answer: involved }, then: { refused: [ST-G-06] } }
-      - { name: Refused even if a reason is given, when: { by: housing, do: agency-checks, answer: involved, why: We know the family. }, then: { refused: [ST-G-06] } }
+      - { when: { by: housing, do: chronologies, answer: chronology }, then: { refused: [ST-G-06] } }
+      - { name: Refused even if a reason is given, when: { by: housing, do: chronologies, answer: chronology, why: We know the family. }, then: { refused: [ST-G-06] } }
 
   no-chronologies-before-the-dates:
-    name: Chronologies cannot be sent until the dates and template are circulated, even if every agency has replied
+    name: Chronologies cannot be sent until the dates and template are circulated
     rules: [ST-G-03]
     from: malr
-    given:
-      - { by: safeguarding-children-unit, do: agency-checks, answer: not-involved }
-      - { by: childrens-social-care, do: agency-checks, answer: not-involved }
-      - { by: police-service, do: agency-checks, answer: not-involved }
-      - { by: education-service, do: agency-checks, answer: not-involved }
-      - { by: health-services, do: agency-checks, answer: not-involved }
-      - { by: youth-offending, do: agency-checks, answer: not-involved }
-      - { by: probation, do: agency-checks, answer: not-involved }
-      - { by: voluntary-sector, do: agency-checks, answer: not-involved }
-      - { by: housing, do: agency-checks, answer: involved }
-      - { involve: [housing] }
     when: { by: housing, do: chronologies, answer: chronology }
-    then: { refused: [ST-G-03], steps: { agency-checks: met, chronologies: waits } }
+    then: { refused: [ST-G-06], steps: { chronologies: waits } }
 
   malr-order:
     name: A Multi-Agency Learning Review goes through its stages in order
-    rules: [ST-G-03]
+    rules: [ST-G-03, ST-I-07]
     from: malr
     rows:
       - { when: { do: discussion }, then: { refused: [ST-G-03] } }
       - { name: Giving a reason does not allow a stage to be skipped, when: { do: discussion, why: Everybody is in the building today. }, then: { refused: [ST-G-03] } }
-      - { when: { do: findings }, then: { refused: [ST-I-07] } }
+      - { when: { decide: malr-sign-off, option: signed-off }, then: { refused: [ST-I-07] } }
       - { when: { do: findings-reported }, then: { refused: [ST-K-04] } }
       - { when: { do: action-plan-circulated }, then: { refused: [ST-N-01] } }
 
@@ -679,20 +668,17 @@ examples:
     from: malr
     given: [{ involve: [housing] }, { do: dates-circulated }]
     rows:
-      - { then: { steps: { chronologies: open, chronologies-combined: not asked, discussion: open } } }
-      - { name: An integration can still record it, when: { do: chronologies-combined }, then: { steps: { chronologies-combined: met, discussion: open } } }
+      - { then: { steps: { chronologies: open, chronologies-combined: not asked, malr-sign-off: open } } }
+      - { name: An integration can still record it, when: { do: chronologies-combined }, then: { steps: { chronologies-combined: met, malr-sign-off: open } } }
 
   chronologies-in:
     name: Three agencies have sent their returns, with events in any order
     from: malr
     given:
       - { do: dates-circulated }
-      - { reach: chronologies }
-      - { involve: [housing, police-service, health-services] }
       - { by: housing, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-11-20, event: A repair was reported., source: The repairs log. }, { day: 2025-09-01, event: A tenancy began. }] } }
       - { by: police-service, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-10-05, event: A call came in. }, { day: not known, event: A neighbour spoke to an officer. }] } }
       - { by: health-services, do: chronologies, answer: not-involved }
-    then: { steps: { chronologies: met } }
 
   one-chronology:
     name: The combined chronology lists all agencies' events by date, with undated events last
@@ -706,7 +692,7 @@ examples:
     name: An agency that was involved provides its chronology
     rules: [ST-L-02]
     from: malr
-    given: [{ do: dates-circulated }, { reach: chronologies }, { involve: [housing] }]
+    given: [{ do: dates-circulated }]
     rows:
       - { when: { by: housing, do: chronologies, answer: chronology, without: chronology }, then: { marked: { note: [ST-L-02] } } }
       - { when: { by: housing, do: chronologies, answer: not-involved, without: chronology }, then: { marked: { note: none } } }
@@ -720,21 +706,21 @@ examples:
     then: { marked: { note: none }, entries: { combined-chronology: [housing 2025-11-20] } }
 
   discussion-held:
-    name: After the open discussion, the report is drafted, and further meetings are not tasks
-    rules: [ST-G-03, ST-G-09, ST-D-02]
+    name: An integration can still record the discussion by itself, and further meetings are not tasks
+    rules: [ST-G-03, ST-D-02]
     from: malr
-    given: [{ reach: discussion }]
+    given: [{ do: dates-circulated }]
     when: { do: discussion }
-    then: { steps: { second-discussion: not asked, further-discussion: not asked, malr-draft: open, malr-sign-off: waits, findings: waits } }
+    then: { steps: { discussion: met, second-discussion: not asked, further-discussion: not asked, malr-sign-off: open } }
 
   malr-draft:
-    name: The Head of Safeguarding submits a review report or case summary before the findings are agreed
-    rules: [ST-G-09, ST-I-07]
-    from: discussion-held
+    name: One entry records the discussion, the report and the findings, and needs a review report or case summary
+    rules: [ST-G-03, ST-G-09, ST-I-07, ST-S-02]
+    from: malr
+    given: [{ do: dates-circulated }]
     rows:
-      - { when: { by: head-of-safeguarding, do: malr-draft }, then: { steps: { malr-draft: met, malr-sign-off: open, findings: waits } } }
-      - { when: { do: malr-draft, without: review-report }, then: { refused: [ST-G-09] } }
-      - { when: { do: findings }, then: { refused: [ST-I-07] } }
+      - { when: { by: head-of-safeguarding, decide: malr-sign-off, option: signed-off }, then: { steps: { discussion: met, malr-draft: met, malr-sign-off: met, findings: not asked, practitioners-invited: not asked, findings-reported: open, action-plan-circulated: open } } }
+      - { when: { decide: malr-sign-off, option: signed-off, without: review-report }, then: { refused: [ST-G-09] } }
 
   malr-drafted:
     name: The draft of the learning review report has been submitted
@@ -746,43 +732,40 @@ examples:
     rules: [ST-I-07]
     from: malr-drafted
     rows:
-      - { when: { decide: malr-sign-off, option: signed-off, without: changes-needed }, then: { steps: { malr-sign-off: met, findings: open }, options: { malr-sign-off: [signed-off, sent-back] } } }
-      - { when: { decide: malr-sign-off, option: sent-back }, then: { steps: { malr-draft: open, findings: waits } } }
+      - { when: { decide: malr-sign-off, option: signed-off, without: changes-needed }, then: { steps: { malr-sign-off: met, findings-reported: open }, options: { malr-sign-off: [signed-off, sent-back] } } }
+      - { when: { decide: malr-sign-off, option: sent-back }, then: { steps: { malr-draft: open, findings-reported: waits } } }
       - { when: { decide: malr-sign-off, option: sent-back, without: changes-needed }, then: { refused: [ST-I-07] } }
       - { when: { decide: malr-sign-off, option: signed-off, by: housing }, then: { refused: [ST-I-07] } }
 
   findings-wait-for-the-panel:
-    name: The findings cannot be recorded until the review panel has agreed the report
+    name: The findings cannot be reported until the review panel has agreed them
     rules: [ST-I-07]
     from: malr-drafted
-    when: { do: findings }
-    then: { refused: [ST-I-07] }
+    when: { do: findings-reported }
+    then: { refused: [ST-K-04] }
 
   comments-on-the-malr:
     name: Comments on the draft learning review report are answered before it is agreed
     rules: [ST-I-07]
     from: malr-drafted
-    given: [{ comment on: review-report }]
+    given: [{ attach: review-report }, { comment on: review-report }]
     when: { decide: malr-sign-off, option: signed-off }
     then: { refused: [ST-I-07], says: has not been answered }
 
   discussed:
-    name: The discussion has been held
+    name: The review panel has agreed its report and recommendations
     from: malr
-    given: [{ reach: findings }]
-    then: { steps: { findings: open } }
+    given: [{ do: dates-circulated }]
+    when: { decide: malr-sign-off, option: signed-off }
 
   findings:
-    name: The review panel agrees findings and recommendations, in a report or a summary
-    rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06, ST-K-04]
+    name: The agreed findings go to the Board and the plan to the agencies, and an integration can still record the findings separately
+    rules: [ST-N-01, ST-N-06, ST-K-04]
     from: discussed
     rows:
-      - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board, Implementation Sub Group, Training Sub Group], action-plan-circulated: [each involved agency] } } }
-      - { when: { do: findings, answer: case-summary, answers: { panel-agreed: yes } }, then: { steps: { findings: met } } }
-      - { when: { do: findings, answers: { panel-agreed: no } }, then: { refused: [ST-I-07] } }
-      - { when: { do: findings, without: panel-agreed }, then: { steps: { findings: met } } }
-      - { when: { do: findings, without: what-must-change }, then: { refused: [ST-N-04] } }
-      - { when: { do: findings, without: how }, then: { refused: [ST-N-04] } }
+      - { then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board, Implementation Sub Group, Training Sub Group], action-plan-circulated: [each involved agency] } } }
+      - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings: met } } }
+      - { when: { do: findings, answer: case-summary }, then: { steps: { findings: met } } }
 
   days-set-by-case:
     name: Case-by-case deadlines are set by those authorised to set them, and no date is assumed
@@ -791,8 +774,6 @@ examples:
     rows:
       - { then: { due: { ST-H-01: no date, ST-H-03: not running } } }
       - { when: { do: dates-circulated, answers: { chronologies-by: 2026-04-24 } }, then: { steps: { dates-circulated: met }, marked: { note: none }, due: { ST-H-03: "2026-04-24, no date" } } }
-      - { name: Without the terms of reference, when: { do: dates-circulated, without: review-terms }, then: { refused: [ST-M-04] } }
-      - { name: Circulating without a due date for chronologies is allowed but flagged, when: { do: dates-circulated, without: chronologies-by }, then: { marked: { note: [ST-H-03] } } }
       - { name: The administrator and the Head of Safeguarding can record an agency's reply on its behalf, when: { by: board-administrator, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
       - { when: { by: head-of-safeguarding, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
       - { when: { by: performance-manager, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 }, then: { refused: [ST-G-06] } }
@@ -914,27 +895,28 @@ examples:
     name: An agency that was involved names its representative
     rules: [ST-L-04, ST-A-05]
     from: malr
+    given: [{ do: dates-circulated }]
     rows:
-      - { when: { by: housing, do: agency-checks, answer: involved }, then: { marked: { note: none } } }
-      - { when: { by: housing, do: agency-checks, answer: involved, without: representative }, then: { marked: { note: [ST-L-04] } } }
-      - { when: { by: housing, do: agency-checks, answer: not-involved, without: representative }, then: { marked: { note: none } } }
+      - { when: { by: housing, do: chronologies, answer: chronology }, then: { marked: { note: none } } }
+      - { when: { by: housing, do: chronologies, answer: chronology, without: representative }, then: { marked: { note: [ST-L-04] } } }
+      - { when: { by: housing, do: chronologies, answer: not-involved, without: representative }, then: { marked: { note: none } } }
 
   plan-circulated:
     name: The action plan has been sent to the agencies
-    rules: [ST-A-10]
+    rules: [ST-A-10, ST-N-06]
     from: discussed
-    given: [{ involve: [housing, police-service] }, { do: findings, answer: case-summary }]
+    given: [{ involve: [housing, police-service] }]
     when: { do: action-plan-circulated }
-    then: { steps: { plan-monitored: open, board-told-of-progress: waits, learning-taken-forward: not asked }, tells: { plan-monitored: [Quality Assurance and Performance Sub Group], board-told-of-progress: [Stockport Safeguarding Children Board] } }
+    then: { steps: { plan-monitored: open, board-told-of-progress: waits, actions-accepted: not asked, learning-taken-forward: not asked }, tells: { plan-monitored: [Quality Assurance and Performance Sub Group], board-told-of-progress: [Stockport Safeguarding Children Board] } }
 
   no-family-in-a-learning-review:
     name: Practitioners have a voice in a learning review, but the family is not invited
     rules: [ST-S-01, ST-S-02]
-    from: plan-circulated
+    from: discussion-held
     rows:
       - { when: { do: family-invited }, then: { refused: [ST-S-01] } }
       - { when: { do: family-invited, why: They asked. }, then: { refused: [ST-S-01] } }
-      - { when: { do: practitioners-invited }, then: { steps: { practitioners-contributed: open } } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met, practitioners-contributed: not asked } } }
 
   family-in-a-serious-case-review:
     name: The family is invited to a Serious Case Review, and the interviews follow the panel's agreement
@@ -945,13 +927,13 @@ examples:
     then: { steps: { family-invited: met, scr-interviews-held: waits } }
 
   family-told-and-heard:
-    name: In a Serious Case Review, the family is told and their contributions are recorded
+    name: In a Serious Case Review, one task tells and invites the family, and an integration can still record them separately
     rules: [ST-S-01]
     from: scr-decided
+    given: [{ add: family member }]
     rows:
-      - { then: { steps: { family-told: open, family-invited: open, family-contributed: open, family-shown-report: waits, family-told-date: waits } } }
+      - { then: { steps: { family-told: not asked, family-invited: open, family-contributed: not asked, family-shown-report: waits } } }
       - { when: { do: family-told }, then: { steps: { family-told: met } } }
-      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
 
   no-family-without-a-serious-case-review:
     name: The family is not approached if the Independent Chair decides against a Serious Case Review
@@ -1016,14 +998,6 @@ examples:
     given: [{ decide: chair-decision, option: scr }, { cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }]
     when: { cost: commitment, amount: 500 }
 
-  owners-accept-their-actions:
-    name: Each agency accepts what is expected of it
-    rules: [ST-N-06]
-    from: plan-circulated
-    rows:
-      - { then: { steps: { actions-accepted: open } } }
-      - { when: { add: accepted action }, then: { steps: { actions-accepted: met } } }
-
   a-second-meeting:
     name: An integration can still record a second meeting, and a further one can follow only if it was held
     rules: [ST-D-02]
@@ -1036,7 +1010,7 @@ examples:
     name: A third meeting is allowed, and is flagged unless a reason is given
     rules: [ST-D-02]
     from: malr
-    given: [{ reach: malr-draft }, { do: second-discussion, answer: held }]
+    given: [{ reach: malr-sign-off }, { do: second-discussion, answer: held }]
     rows:
       - { when: { do: further-discussion, answer: held }, then: { marked: { note: none } } }
       - { when: { do: further-discussion, answer: held, without: why-another }, then: { marked: { note: [ST-D-02] } } }
@@ -1064,7 +1038,7 @@ examples:
     from: other-form
     given: [{ reach: other-publication }]
     rows:
-      - { when: { do: other-publication, answer: withhold }, then: { steps: { malr-sign-off: met, findings: open, findings-reported: waits, action-plan-circulated: waits, chronologies: not asked } } }
+      - { when: { do: other-publication, answer: withhold }, then: { steps: { malr-sign-off: met, findings-reported: open, action-plan-circulated: open, chronologies: not asked } } }
 
   learning-review-has-no-publication-choice:
     name: The Board is not asked whether to publish a Multi-Agency Learning Review

@@ -3,15 +3,18 @@
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
-version: 6
+version: 7
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
-  Sixth version. The policy says what each case detail is, which statutory review an outcome leads to, and which body is the national Panel.
-  No existing deadline, decision or notice has changed.
-  A case can cross a boundary: there is a review led by another area, a warning if a child was harmed elsewhere in England, and a task to tell the home area.
-  The yearly report is a recurring task, due 12 months after the last one.
-  These additions come from national guidance and suggested practice, not from the partnership's own documents.
+  Seventh version. A learning review has fewer tasks.
+  The administrator sends one request, which gives the terms of reference, period and dates that the panel decided. The panel must now give those terms, and a Word document is optional.
+  Each agency sends one return, with its chronology or to say that it was not involved. No one is chased once the review panel has agreed its findings.
+  One task records the discussion, the report, its sign-off, the recommendations and the actions. An integration must add the recommendations before it records the sign-off.
+  Owners are asked to accept their actions when the plan is circulated.
+  Telling the family, inviting them and recording what they say are one task, as are inviting and hearing practitioners.
+  Form A asks what happened first. It no longer repeats the telephone number, or asks separately for the safeguarding lead's view.
+  No deadline has changed, and the same people make each decision.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -306,6 +309,12 @@ reviews:
           level: warn
       reason: ST-F-04
       asks:
+        summary: { name: What happened?, takes: text, means: account of what happened, rule: ST-F-09, also carries: [ST-F-02] }
+        incident-kind:
+          rule: ST-F-09
+          says: The form records whether the case is a death or a critical incident, and gives an account of what happened.
+          cites: "Policy, Referral form, section C"
+          level: refuse
         reason:
           name: Why are you requesting a review?
           takes: text
@@ -314,14 +323,14 @@ reviews:
           cites: Policy, Referral form
           level: refuse
         safeguarding-lead:
-          name: Who is your agency's safeguarding lead?
+          name: Which safeguarding lead in your agency considers that a review would promote learning?
           takes: short text
           means: something else
           rule: ST-F-03
           says: A case should be referred if the agency's safeguarding lead considers that a review would promote multi-agency learning.
           cites: Policy, Multi-Agency Learning Reviews
           level: refuse
-        lead-view: { name: What is the safeguarding lead's view?, takes: text, rule: ST-F-03 }
+        lead-view: { name: What is the safeguarding lead's view?, takes: text, rule: ST-F-03, replaced by: the record }
         significant-learning:
           name: What significant multi-agency learning could be gained from this case?
           hint: This can include good practice.
@@ -354,13 +363,7 @@ reviews:
             relationship: { name: Relationship to the child, takes: short text, means: relationship to the subject }
             address: { name: Address, takes: short text, means: address of someone in the case }
           or none: No other family or household members are known
-        incident-kind:
-          rule: ST-F-09
-          says: The form records whether the case is a death or a critical incident, and gives an account of what happened.
-          cites: "Policy, Referral form, section C"
-          level: refuse
-        summary: { name: What happened?, takes: text, means: account of what happened, rule: ST-F-09, also carries: [ST-F-02] }
-        referrer-contact: { name: Your work address and phone number, takes: text }
+        referrer-contact: { name: Your work address, takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
     measured by: [panel-decision]
@@ -465,6 +468,7 @@ reviews:
           review-chair:
             name: Who will chair the review?
             takes: short text
+            means: terms of the review
             for: malr
             rule: ST-B-03
             says: A chair is nominated for each Multi-Agency Learning Review.
@@ -472,26 +476,38 @@ reviews:
             level: refuse
           issues:
             name: What are the issues for the review?
+            hint: Every agency will be sent this, with the terms of reference and the dates.
             takes: text
+            means: terms of the review
             for: malr
             rule: ST-G-08
             says: The panel's conclusion records the issues for the review, its scope, the period under review and the meeting dates.
             cites: "Policy, Referral form, conclusion"
             level: warn
-          terms-of-reference: { name: What should the terms of reference cover?, takes: text, for: malr, rule: ST-G-08 }
+          terms-of-reference:
+            name: What are the terms of reference?
+            takes: text
+            means: terms of the review
+            for: malr
+            newly required: yes
+            rule: ST-M-04
+            says: Each Multi-Agency Learning Review has terms of reference, which the panel sets at first.
+            cites: Policy, Multi-Agency Learning Review
+            level: refuse
           period-from:
             name: Start of the period under review
             hint: Agency chronologies will start from this date.
             takes: date
+            means: start of the period under review
             for: malr
             personal: no
             rule: ST-L-03
             says: Chronologies cover the period under review.
             cites: "Policy, Referral form, conclusion"
             level: warn
-          period-to: { name: End of the period under review, takes: date, for: malr, rule: ST-L-03, personal: no }
-          first-meeting: { name: First meeting, takes: date, for: malr, rule: ST-G-08, personal: no }
-          second-meeting: { name: Second meeting, takes: date, or none: Only one meeting is needed, for: malr, rule: ST-G-08, personal: no }
+          period-to: { name: End of the period under review, takes: date, means: end of the period under review, for: malr, rule: ST-L-03, personal: no }
+          first-meeting: { name: First meeting, takes: date, means: terms of the review, for: malr, rule: ST-G-08, personal: no }
+          second-meeting: { name: Second meeting, takes: date, means: terms of the review, or none: Only one meeting is needed, for: malr, rule: ST-G-08, personal: no }
           method:
             name: Which methodology has the panel chosen?
             one of: { systems-review: Systems review, root-cause-analysis: Root cause analysis, appreciative-inquiry: Appreciative inquiry, other: Another methodology }
@@ -634,7 +650,7 @@ reviews:
         stage: Review
         after: [scr-panel-agreed]
         rule: ST-G-02
-        guidance: ["Attach the terms of reference that the review panel agreed, including the methodology and timescales."]
+        guidance: ["Attach the terms of reference that the review panel agreed, including the methodology and timescales. List the people to be interviewed under Family contact."]
         asks:
           scr-terms-document:
             name: Terms of reference of the Serious Case Review
@@ -644,7 +660,7 @@ reviews:
             linked from: [scr-draft]
           scr-method: { name: Which methodology will the review use?, takes: text, rule: ST-G-02, replaced by: the record }
           scr-terms: { name: What are the terms of reference?, takes: text, rule: ST-G-02, replaced by: the record }
-          scr-interviews: { name: Who will be interviewed?, takes: text, rule: ST-G-02 }
+          scr-interviews: { name: Who will be interviewed?, takes: text, rule: ST-G-02, replaced by: the record }
         limits:
           - rule: ST-H-02
             says: The Serious Case Review panel sets the timescales for the review.
@@ -683,12 +699,12 @@ reviews:
         set by case: The review panel sets the deadline.
         day set by: [board-chair, board-administrator]
         done with: scr-draft
-      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, replaced by: the record }
+      family-invited: { duty: Family told and invited to contribute, task: Tell the family and invite them to contribute, done: Family told and invited to contribute, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member, guidance: ["Add a note of anything that they contribute."] }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, replaced by: the record }
       scr-interviews-held: { duty: Practitioners interviewed, task: Interview the practitioners, done: Practitioners interviewed, who: head-of-safeguarding, after: [scr-scope-agreed], rule: ST-S-03, for each: practitioner }
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: head-of-safeguarding, after: [{ scr-sign-off: signed-off }], rule: ST-S-01, for each: family member }
-      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: head-of-safeguarding, after: [scr-publication], rule: ST-S-01, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: head-of-safeguarding, when: { fact: publication, if not known: no }, after: [scr-publication], rule: ST-S-01, for each: family member }
       scr-sign-off:
         decision: Sign-off of the Serious Case Review
         task: Decide whether to sign off the Serious Case Review
@@ -804,25 +820,11 @@ reviews:
         stage: Review
         after: [{ panel-decision: malr }]
         rule: ST-G-06
-        also carries: [ST-L-01]
-        says: Once the panel has decided on a Multi-Agency Learning Review, checks are made with all agencies.
-        cites: Policy, Process for Multi-Agency Learning Review
-        level: refuse
         answers: { involved: Involved, not-involved: Not involved }
         involves: involved
-        guidance: ["Check your records and reply even if you do not know the family. An agency that was involved is then asked for a chronology."]
         asks:
-          representative:
-            name: Who will represent your agency at the review?
-            hint: They should review your agency's case information and come prepared for an open discussion.
-            takes: short text
-            for: involved
-            rule: ST-L-04
-            says: Each contributing agency nominates a representative, reviews its case information and comes prepared for an open discussion.
-            cites: Policy, Multi-Agency Learning Review
-            level: warn
-        set by case: The panel sets the deadline for each case.
-        day set by: [learning-and-improvement-panel, board-administrator]
+          representative: { name: Who will represent your agency at the review?, takes: short text, for: involved, rule: ST-L-04 }
+        replaced by: the record
       dates-circulated:
         duty: Dates, chronology template and terms of reference circulated
         task: Circulate the dates, chronology template and terms of reference
@@ -832,22 +834,19 @@ reviews:
         phase: Multi-Agency Learning Review, gathering information
         stage: Review
         after: [{ panel-decision: malr }]
+        requests: chronologies
         rule: ST-A-09
         says: The administrator circulates the dates, the chronology template and the terms of reference.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
+        guidance: ["The request goes to every agency with the chronology template. Its message gives the terms of reference and dates that the panel decided. Select any school, surgery or other organisation that should also reply."]
         asks:
           review-terms:
-            name: Terms of reference
+            name: Fuller terms of reference
             takes: document
-            rule: ST-M-04
-            says: Each Multi-Agency Learning Review has terms of reference, which the panel sets at first.
-            cites: Policy, Multi-Agency Learning Review
-            level: refuse
-            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
-            linked from: [chronologies, discussion, malr-draft]
+            linked from: [chronologies, malr-sign-off]
             comments from: [learning-and-improvement-panel]
-          chronologies-by: { name: Due date for chronologies, takes: date, personal: no, rule: ST-H-03 }
+          chronologies-by: { name: Due date for chronologies, takes: date, personal: no, rule: ST-H-03, replaced by: the record }
         limits:
           - rule: ST-H-01
             says: The panel sets the dates and timescales for each Multi-Agency Learning Review.
@@ -856,18 +855,33 @@ reviews:
             set by case: The panel sets the deadline for each case.
             day set by: [learning-and-improvement-panel, board-administrator]
       chronologies:
-        duty: Chronologies returned
-        task: Send your agency's chronology
-        done: Chronology received
+        duty: Agency checks and chronologies returned
+        task: Send your agency's chronology, or say that it was not involved
+        done: Return received
         event: the chronologies were received
-        who: each involved agency
+        who: every agency and involved organisation
         stage: Review
         after: [dates-circulated]
-        rule: ST-G-03
-        also carries: [ST-L-02]
+        needed until: malr-sign-off
+        rule: ST-G-06
+        also carries: [ST-G-03, ST-L-01, ST-L-02]
+        says: Once the panel has decided on a Multi-Agency Learning Review, checks are made with all agencies.
+        cites: Policy, Process for Multi-Agency Learning Review
+        level: refuse
+        assumed: Each agency answers the check and sends its chronology in one return.
         answers: { chronology: Chronology returned, not-involved: Not involved }
-        guidance: ["Cover the period under review. Your entries are combined with those of the other agencies."]
+        involves: chronology
+        guidance: ["Check your records and reply even if you do not know the family.", "Cover the period under review. Your entries are combined with those of the other agencies."]
         asks:
+          representative:
+            name: Who will represent your agency at the review?
+            hint: They should review your agency's case information and come prepared for an open discussion.
+            takes: short text
+            for: chronology
+            rule: ST-L-04
+            says: Each contributing agency nominates a representative, reviews its case information and comes prepared for an open discussion.
+            cites: Policy, Multi-Agency Learning Review
+            level: warn
           chronology:
             name: Chronology of your agency's involvement
             hint: Add an entry for each contact or event in the period under review.
@@ -897,8 +911,8 @@ reviews:
         level: refuse
         assumed: The chronologies can be combined while some are outstanding.
         replaced by: the record
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner, guidance: ["Practitioners who worked with the family can be given a voice in the review. Families are not invited."] }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: head-of-safeguarding, after: [dates-circulated], needed until: malr-sign-off, rule: ST-S-02, for each: practitioner, guidance: ["Practitioners who worked with the family can be given a voice in the review. Add a note of anything that they contribute. Families are not invited."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, replaced by: the record }
       discussion:
         duty: Open discussion held
         task: Hold the case discussion
@@ -914,7 +928,7 @@ reviews:
         level: refuse
         set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
-        guidance: ["Use the combined chronology as the basis of an open discussion. A review generally takes one or two meetings."]
+        done with: malr-sign-off
       second-discussion:
         duty: Second meeting held
         task: Hold a second meeting, if one is needed
@@ -945,74 +959,65 @@ reviews:
         after one of: [discussion, other-review-started]
         newly required: yes
         rule: ST-G-09
-        guidance: ["Set out the key findings, any good practice, and what practice needs to change and how. The report of a Multi-Agency Learning Review is not published."]
+        done with: malr-sign-off
         asks:
           review-report:
             name: Review report or case summary
+            hint: Set out the key findings, any good practice, and what practice needs to change and how.
             takes: document
-            rule: ST-G-09
             template: [Terms of reference, Summary of the case, Key findings, Good practice, Recommendations]
             comments from: [learning-and-improvement-panel]
         set by case: The date is agreed with the author.
         day set by: [learning-and-improvement-panel, board-administrator]
       malr-sign-off:
-        decision: Review panel's agreement of the report
-        task: Record whether the review panel agrees the report
-        done: Sign-off decision recorded
+        decision: Review panel's agreement of the report and recommendations
+        task: Record the review's discussion, report and recommendations
+        done: Review panel's decision recorded
+        event: the review panel agreed its findings
         who: head-of-safeguarding
+        makes: recommendations
+        each says how: yes
         stage: Review
         after: [malr-draft]
+        after one of: [dates-circulated, other-review-started]
         newly required: yes
         rule: ST-I-07
+        also carries: [ST-G-03, ST-N-04]
+        says: The review panel agrees the key findings and recommendations.
+        cites: Policy, Multi-Agency Learning Review
+        level: refuse
+        guidance:
+          - "Complete this after the review panel's discussion, and enter the date of its last meeting."
+          - "A Multi-Agency Learning Review is an open discussion of the combined chronology. It generally takes one or two meetings, and its report is not published."
         options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [malr-draft] } }
         if they disagree: not set
         asks:
-          review-report: { name: Review report or case summary, takes: document, rule: ST-I-07, signs off: malr-draft }
+          review-report: { name: Review report or case summary, takes: document, rule: ST-G-09, signs off: malr-draft }
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: ST-I-07 }
-        set by case: The policy does not set a deadline.
+        set by case: The panel sets the deadline for each case.
+        day set by: [learning-and-improvement-panel, board-administrator]
       findings:
         duty: Findings and recommendations agreed
         task: Agree the findings and recommendations
         done: Findings and recommendations agreed
         event: the findings were agreed
         who: head-of-safeguarding
-        makes: recommendations
-        in place of: [what-must-change, how]
-        each says how: yes
-        phase: Learning review, findings
-        stage: Review
         after: [discussion, { malr-sign-off: signed-off }]
         rule: ST-I-07
-        also carries: [ST-G-03, ST-G-09, ST-N-04]
-        says: The Multi-Agency Learning Review panel agrees the key findings and recommendations.
-        cites: Policy, Multi-Agency Learning Review
-        level: refuse
         answers: { review-report: Findings set out in a review report, case-summary: Findings set out in a case summary }
         asks:
-          what-must-change:
-            name: What practice needs to change?
-            takes: text
-            rule: ST-N-04
-            says: Recommendations set out what practice needs to change and how.
-            cites: Policy, Process for Multi-Agency Learning Review
-            level: refuse
-          how: { name: How do the recommendations say that practice should change?, takes: text, rule: ST-N-04 }
-          panel-agreed:
-            name: Has the review panel agreed the findings and recommendations?
-            takes: yes or no
-            personal: no
-            must be: yes
-            rule: ST-I-07
-            replaced by: the record
-        set by case: The panel sets the deadline for each case.
-        day set by: [learning-and-improvement-panel, board-administrator]
+          what-must-change: { name: What practice needs to change?, takes: text, rule: ST-N-04, replaced by: the record }
+          how: { name: How do the recommendations say that practice should change?, takes: text, rule: ST-N-04, replaced by: the record }
+          panel-agreed: { name: Has the review panel agreed the findings and recommendations?, takes: yes or no, personal: no, must be: yes, rule: ST-I-07, replaced by: the record }
+        replaced by: the record
       findings-reported:
         duty: Findings reported to the Board
         task: Report the findings to the Board
         done: Findings reported to the Board
         who: head-of-safeguarding
+        phase: Learning review, findings
         stage: Review
-        after: [findings]
+        after one of: [{ malr-sign-off: signed-off }, findings]
         rule: ST-K-04
         says: The findings are reported to the Board, so that each agency knows what is expected of it.
         cites: Policy, Process for Multi-Agency Learning Review
@@ -1080,16 +1085,16 @@ reviews:
         makes: actions
         phase: Learning review, action plan
         stage: Actions
-        after: [findings]
+        after one of: [{ malr-sign-off: signed-off }, findings]
         rule: ST-N-01
         says: The Performance and Development Manager circulates the action plan to all relevant agencies.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         also carries: [ST-N-06]
         tells: [each involved agency]
-        notice says: The action plan from a learning review has been agreed. Please read your agency's actions.
+        notice says: The action plan from a learning review has been agreed. Please read and accept your agency's actions.
         set by case: The policy does not set a deadline.
-      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: performance-manager, after: [action-plan-circulated], rule: ST-N-06, for each: action }
+      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: performance-manager, after: [action-plan-circulated], rule: ST-N-06, replaced by: the record }
       plan-monitored:
         duty: Progress on the action plan reported
         task: Report progress on the action plan
@@ -1555,6 +1560,10 @@ rules:
     says: Progress is reported to the Quality Assurance and Performance Sub Group, which updates the Board.
     cites: Policy, Process for Multi-Agency Learning Review
     level: remind
+  - rule: ST-N-04
+    says: Recommendations set out what practice needs to change and how.
+    cites: Policy, Process for Multi-Agency Learning Review
+    level: refuse
   - rule: ST-N-06
     says: Each agency is made aware of the recommendations and of what is expected of it.
     cites: Policy, Process for Multi-Agency Learning Review

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,7 +104,7 @@ class StockportTest {
       path.does(
           path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons(Map.of())));
       assertEquals(State.MET, path.step("panel-decision").state());
-      assertEquals(State.NOT_ASKED, path.step("agency-checks").state());
+      assertEquals(State.NOT_ASKED, path.step("chronologies").state());
     }
 
     @Test
@@ -139,6 +140,19 @@ class StockportTest {
     }
 
     @Test
+    void an_integration_can_still_record_a_contact_for_a_retired_duty() {
+      path.does(
+          new ContactEvent.ContactDetailsRecorded(
+              "practitioner-1", Map.of("name", text("Invented name"))),
+          new ContactEvent.ContactMade(
+              CaseDriver.REVIEW,
+              "practitioners-contributed",
+              "practitioner-1",
+              Map.of("outcome", choice("done"))));
+      assertEquals(State.NOT_ASKED, path.step("practitioners-contributed").state());
+    }
+
+    @Test
     void no_agency_reports_are_asked_for() {
       assertEquals(State.NOT_ASKED, path.step("agency-reports-asked").state());
     }
@@ -156,8 +170,13 @@ class StockportTest {
               meeting,
               "panel-decision",
               "malr",
-              reasons(Map.of("review-chair", text("Invented chair")))));
-      assertEquals(State.OPEN, path.step("agency-checks").state());
+              reasons(
+                  Map.of(
+                      "review-chair",
+                      text("Invented chair"),
+                      "terms-of-reference",
+                      text("Invented terms.")))));
+      assertEquals(State.OPEN, path.step("dates-circulated").state());
       assertEquals(State.NOT_ASKED, path.step("chair-decision").state());
     }
   }

@@ -291,6 +291,8 @@ public class StepController extends AbstractController {
       return flow.show(data);
     }
     FormData rest = plan.get().cleared();
+    // A draft that stayed would offer the saved plan again.
+    rest.fields().remove(FormFlow.DRAFT_FIELD);
     return flow.submit(
         data,
         options ->
