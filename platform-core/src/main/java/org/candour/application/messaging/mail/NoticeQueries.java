@@ -65,7 +65,11 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
     return !status.isDone()
         || (status.state() == StepStatus.State.MET
             && status.step() instanceof Step.Obligation duty
-            && duty.recipients().stream().anyMatch(Owner.Outside.class::isInstance));
+            && goesOutside(duty));
+  }
+
+  private static boolean goesOutside(Step.Obligation duty) {
+    return duty.recipients().stream().anyMatch(Owner.Outside.class::isInstance);
   }
 
   /** Returns a partnership's notice rows that have not yet been settled. */
@@ -139,6 +143,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         named(sending.isPresent() ? recipients.byMail() : recipients.to()),
         named(recipients.without()),
         recipients.others(),
+        goesOutside(duty),
         !duty.answers().isEmpty()
             || duty.askedQuestions().stream().anyMatch(question -> question.rule().isPresent()),
         sending,

@@ -15,6 +15,7 @@ import org.candour.domain.time.EventTime;
  * @param to the email recipients
  * @param without the intended recipients who have no work email address
  * @param byHand descriptions of the other recipients, who must be notified manually
+ * @param goesOutside whether the policy names a recipient that the service can never email
  * @param needsAnswers whether recording the step requires answers, so that an email cannot complete
  *     it
  * @param sending the delivery progress, while sending is under way
@@ -28,6 +29,7 @@ public record NoticeView(
     List<Person> to,
     List<Person> without,
     List<String> byHand,
+    boolean goesOutside,
     boolean needsAnswers,
     Optional<Sending> sending,
     Optional<Notified> alreadyNotified) {
@@ -82,6 +84,7 @@ public record NoticeView(
         List.of(),
         without,
         byHand,
+        goesOutside,
         needsAnswers,
         sending,
         alreadyNotified);

@@ -17,6 +17,7 @@ import org.candour.web.common.Link;
  * @param others the parties that must be notified by other means
  * @param failures a link to the failed deliveries; its URL is empty if there are none
  * @param onItsWay whether its emails will complete the step, so that there is nothing to record
+ * @param canRecordOthers whether sending it can also record that the other parties have been told
  */
 public record NoticePanel(
     String action,
@@ -24,12 +25,13 @@ public record NoticePanel(
     List<String> to,
     List<String> others,
     Link failures,
-    boolean onItsWay) {
+    boolean onItsWay,
+    boolean canRecordOthers) {
   private static final Link NO_LINK = Link.to("", "");
 
   /** Returns the empty panel, for a step without a notice. */
   static NoticePanel none() {
-    return new NoticePanel("", List.of(), List.of(), List.of(), NO_LINK, false);
+    return new NoticePanel("", List.of(), List.of(), List.of(), NO_LINK, false, false);
   }
 
   static NoticePanel of(NoticeView notice, String action, String mail) {
@@ -43,7 +45,8 @@ public record NoticePanel(
           sending.failed().isEmpty()
               ? NO_LINK
               : Link.to("Check the emails that were not sent", mail),
-          sending.failed().isEmpty() && notice.manualRecipients().isEmpty());
+          sending.failed().isEmpty() && notice.manualRecipients().isEmpty(),
+          false);
     }
     List<String> before =
         notice.alreadyNotified().map(NoticePanel::describeEarlierMail).stream().toList();
@@ -58,7 +61,8 @@ public record NoticePanel(
           names(notice.to()),
           notice.manualRecipients(),
           NO_LINK,
-          false);
+          false,
+          notice.goesOutside() && !notice.needsAnswers());
     }
     return new NoticePanel(
         "",
@@ -68,7 +72,12 @@ public record NoticePanel(
         List.of(),
         notice.manualRecipients(),
         NO_LINK,
+        false,
         false);
+  }
+
+  public String othersInWords() {
+    return "We cannot email " + Sentence.and(others) + ". If you tell them later, record it then.";
   }
 
   private static String describeEarlierMail(NoticeView.Notified notified) {

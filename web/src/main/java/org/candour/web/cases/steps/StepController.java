@@ -344,14 +344,19 @@ public class StepController extends AbstractController {
   }
 
   private Response sendNotice(CaseView view, FormData data) {
+    NoticePanel panel = noticePanel(view);
+    boolean told = panel.canRecordOthers() && data.is("told", "yes");
     List<CaseCommand> commands =
         new JointReviews(view, review, step)
             .selected(data.all(JointReviews.EMAIL_FIELD)).stream()
-                .<CaseCommand>map(id -> new ProgressCommand.SendNotice(id, step))
+                .<CaseCommand>map(
+                    id ->
+                        new ProgressCommand.SendNotices(
+                            id, List.of(step), told ? List.of(step) : List.of()))
                 .toList();
     // The user records the step once they have told those who cannot be emailed.
     String next =
-        noticePanel(view).others().isEmpty()
+        told || panel.others().isEmpty()
             ? caseUrl(view)
             : CaseHeader.stepsUrl(caseUrl(view), review) + Urls.of(step, DO);
     return noticeFlow(view)

@@ -36,6 +36,7 @@ class NoticePanelTest {
         List.of(BEN),
         byHand,
         false,
+        false,
         sending,
         Optional.empty());
   }
@@ -81,6 +82,7 @@ class NoticePanelTest {
                 List.of(),
                 List.of(),
                 false,
+                false,
                 Optional.of(queued),
                 Optional.empty()));
     assertTrue(html.contains("This task will be completed for you"), html);
@@ -107,6 +109,7 @@ class NoticePanelTest {
                 List.of(BEN),
                 List.of(),
                 false,
+                false,
                 Optional.empty(),
                 Optional.of(new NoticeView.Notified(new AtInstant(since), List.of(ANN)))));
     assertTrue(told.contains("It was sent to Ann Field by email"), told);
@@ -129,6 +132,7 @@ class NoticePanelTest {
                 List.of(ANN),
                 List.of(BEN),
                 List.of(),
+                false,
                 false,
                 Optional.empty(),
                 Optional.empty()));
