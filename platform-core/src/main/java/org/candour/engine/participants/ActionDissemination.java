@@ -3,6 +3,7 @@ package org.candour.engine.participants;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.Owner;
@@ -21,14 +22,10 @@ public record ActionDissemination(ReviewStatus review, ActionPlan plan) {
   /** Returns the duties that pass on this review's recommendations and actions. */
   public List<StepStatus> all() {
     Set<String> steps = new HashSet<>();
-    plan.recommendations().stream()
-        .filter(recommendation -> recommendation.review().equals(review.review()))
-        .flatMap(recommendation -> recommendation.step().stream())
-        .forEach(steps::add);
-    plan.actions().stream()
-        .filter(action -> action.review().equals(review.review()))
-        .flatMap(action -> action.step().stream())
-        .forEach(steps::add);
+    ActionPlan own = plan.ofReview(review.review());
+    own.recommendations()
+        .forEach(recommendation -> steps.addAll(sources(recommendation.step().stream())));
+    own.actions().forEach(action -> steps.addAll(sourcesOf(action)));
     return after(steps).toList();
   }
 
@@ -36,18 +33,31 @@ public record ActionDissemination(ReviewStatus review, ActionPlan plan) {
    * Returns who is told of an action, based on the step that it or its recommendation came from.
    */
   public List<Owner> recipientsOf(ActionStatus action) {
-    Set<String> steps = new HashSet<>();
-    action.step().ifPresent(steps::add);
-    action
-        .recommendation()
-        .flatMap(plan::recommendation)
-        .flatMap(ActionPlan.Recommendation::step)
-        .ifPresent(steps::add);
-    return after(steps)
+    return after(sourcesOf(action))
         .map(StepStatus::step)
         .flatMap(step -> ((Step.Obligation) step).recipients().stream())
         .distinct()
         .toList();
+  }
+
+  private List<String> sourcesOf(ActionStatus action) {
+    Optional<String> ofRecommendation =
+        action
+            .recommendation()
+            .flatMap(plan::recommendation)
+            .flatMap(ActionPlan.Recommendation::step);
+    return sources(Stream.concat(action.step().stream(), ofRecommendation.stream()));
+  }
+
+  /** What was added without naming a step counts as coming from those that make the plan. */
+  private List<String> sources(Stream<String> named) {
+    List<String> steps = named.toList();
+    return steps.isEmpty()
+        ? review.type().steps().stream()
+            .filter(step -> step.items().makesPlan())
+            .map(Step::id)
+            .toList()
+        : steps;
   }
 
   private Stream<StepStatus> after(Collection<String> steps) {
