@@ -5692,7 +5692,7 @@ $defs:
       drafted from:
         title: Which answers is it drafted from?
         x-first: true
-        description: The ids of facts and questions. Long answers become text that can be edited, and short ones a table.
+        description: The ids of facts and questions. Long answers become text that can be edited, and short ones a table. Answers listed before a question start its box.
         $ref: '#/$defs/texts'
         examples: ['[case-facts]']
       covers:

@@ -553,7 +553,7 @@ reviews:
             cites: Framework, The Rapid Review meeting
             level: refuse
           reasons: { name: What are the reasons for this decision?, takes: text, means: reasons for the decision }
-          immediate-action: { name: "What immediate action is needed, and what learning should be shared now?", hint: Enter “none” if there is none., takes: text, rule: DU-G-03, replaced by: the report }
+          immediate-action: { name: What immediate action is needed?, hint: Enter “none” if there is none., takes: text, rule: DU-G-03, replaced by: the report }
           improvement-potential: { name: What potential is there to improve how children are safeguarded?, takes: text, rule: DU-G-03, replaced by: the report }
           alternative-considered:
             name: Would an alternative learning review, such as a table-top review, be appropriate?
@@ -880,7 +880,6 @@ reviews:
           optional: yes
         learning:
           name: Learning so far
-          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
           shows: actions
           drafted from: [learning-spread]
         local-review:
@@ -890,7 +889,6 @@ reviews:
           drafted from: [reasons, alternative-considered, improvement-potential]
         national-review:
           name: View on a national review
-          hint: Say whether the case raises issues that are complex or of national importance, and why.
           drafted from: [national-review]
         agencies:
           name: Agencies

@@ -1656,7 +1656,6 @@ reviews:
           drafted from: [improvements, recurrent-themes, agencies-together, panel-suggested, reasons, more-learning, why-complete]
         national-review:
           name: View on a national review
-          hint: Say whether the case raises issues that are complex or of national importance, and why.
           drafted from: [national-review]
         agencies:
           name: Agencies

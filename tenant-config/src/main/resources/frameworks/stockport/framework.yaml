@@ -83,7 +83,7 @@ facts:
   child-name: { name: Full name of the child, takes: short text, means: name of the subject }
   also-known-as: { name: Also known as, takes: short text, means: other names of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
-  incident-at: { name: Date and time of death or critical incident, takes: date and time, means: date of the incident, event: the incident happened, personal: no }
+  incident-at: { name: Date and time of the incident, takes: date and time, means: date of the incident, event: the incident happened, personal: no }
   address: { name: Address, takes: short text, means: address of the subject }
   current-location: { name: Current location of the child, takes: short text, means: something else about the subject }
   place: { name: Where it happened, one of: { our-area: In Stockport, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, means: something else, personal: no }
@@ -1198,7 +1198,7 @@ reviews:
           drafted from: [significant-learning]
         local-review:
           name: Decision on a local review
-          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          hint: Say what more could be learnt, or why nothing more can be.
           shows: decision
           drafted from: [reasons, new-learning, proportionate-response]
         national-review:

@@ -111,7 +111,10 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
             line.path("report section").asText(),
             Optional.ofNullable(line.path("text").textValue()),
             0,
-            answers);
+            answers,
+            !line.has("text"),
+            Optional.ofNullable(line.get("recommendations"))
+                .map(list -> list.valueStream().map(JsonNode::asText).toList()));
   }
 
   private void save(TenantUser user, JsonRequest json, String reference) {
