@@ -25,16 +25,17 @@ record DocumentWork(Visit visit) {
   /** Attaches each document that the step needs, and a new version of one that was sent back. */
   void attach(String option, Optional<String> agency) {
     for (PathwayQuestion question : visit.step().questions()) {
-      if (question.isUpload()
+      if (question.isDocument()
           && question.rule().isPresent()
           && question.applies(option, visit.facts())) {
         ReviewDocument document =
             ReviewDocument.find(visit.review().type(), question.field().id()).orElseThrow();
         Visit now = visit.reloaded();
         ReviewDocuments documents = ReviewDocuments.of(now.review(), now.view().history());
-        if (documents.latest(document.id(), agency).isEmpty()
-            || documents.sentBack(document).isPresent()) {
-          upload(Optional.of(document.id()), agency);
+        if (document.isOnFormOf(visit.step().id())
+            && (documents.latest(document.id(), agency).isEmpty()
+                || documents.sentBack(document).isPresent())) {
+          upload(document.step().id(), Optional.of(document.id()), agency);
           circulate(document);
         }
       }

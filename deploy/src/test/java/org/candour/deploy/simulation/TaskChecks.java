@@ -7,6 +7,8 @@ import java.util.List;
 import org.candour.api.work.worklist.CaseTasksResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.work.home.CaseTaskList;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -118,6 +120,9 @@ record TaskChecks(World world) implements Observer {
     boolean settledOne =
         task.kind() == Task.Kind.RECHECK
             && !after.assessment().workList().containsAll(before.assessment().workList());
+    if (isSentBack(task, after)) {
+      return; // its owner may be the one who has to do the work again
+    }
     assertThat(after.current())
         .as("tasks after %s was done", task.name())
         .noneMatch(
@@ -127,5 +132,14 @@ record TaskChecks(World world) implements Observer {
                     && left.kind() == task.kind()
                     && left.name().equals(task.name())
                     && left.timing().equals(task.timing()));
+  }
+
+  private static boolean isSentBack(Task task, CaseState after) {
+    List<JournalEntry> journal = after.file().journal();
+    return journal.get(journal.size() - 1).event() instanceof DecisionEvent.DecisionMade made
+        && after
+            .step(task)
+            .filter(status -> !status.step().effect(made.option()).reopens().isEmpty())
+            .isPresent();
   }
 }

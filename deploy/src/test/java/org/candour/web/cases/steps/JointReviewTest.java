@@ -195,7 +195,10 @@ class JointReviewTest {
     FormData initial = form(user, step, act, FormData.empty()).initialData();
     PageModel page =
         (PageModel)
-            form(user, step, act, initial).flow(NoticePanel::none).show(initial).getEntity();
+            form(user, step, act, initial)
+                .flow(NoticePanel::none, List::of)
+                .show(initial)
+                .getEntity();
     Map<String, Object> model = new HashMap<>(page.variables());
     model.put("csrf", new CsrfField("csrf", "token"));
     return new TemplateRenderer().render(page.template(), model);
