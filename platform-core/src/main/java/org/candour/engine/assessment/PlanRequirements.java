@@ -28,8 +28,7 @@ public final class PlanRequirements {
   /** Describes a recommendation that an older client added without saying how to act on it. */
   public static final String HOW_GAP = "Recorded without saying how practice should change.";
 
-  private static final String REMEDY =
-      "Enter them with the task, or on the case’s Actions and learning tab.";
+  private static final String REMEDY = "Do this on the case’s Actions and learning tab.";
 
   private PlanRequirements() {}
 

@@ -27,6 +27,8 @@ import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.commission.Candidate;
+import org.candour.engine.commission.Commission;
 import org.candour.engine.meetings.Handover;
 import org.candour.engine.meetings.HandoverContent;
 import org.candour.engine.progress.ReviewOutcome;
@@ -300,6 +302,19 @@ final class StepForm {
     return new StepDateField(offer.act(), reviewStatus, stepStatus);
   }
 
+  /** Returns the names of the review's candidates, if the question chooses one. */
+  private List<String> candidates(PathwayQuestion question) {
+    return stepStatus
+        .step()
+        .choiceOfCandidate()
+        .filter(choice -> choice.field().id().equals(question.field().id()))
+        .stream()
+        .flatMap(choice -> Commission.in(view.history(), target.review()).candidates().stream())
+        .map(Candidate::name)
+        .distinct()
+        .toList();
+  }
+
   private StepPage.Asked question(PathwayQuestion question, List<FieldError> errors) {
     List<String> onlyFor = new ArrayList<>();
     List<Integer> notFor = new ArrayList<>();
@@ -311,7 +326,8 @@ final class StepForm {
       }
     }
     return new StepPage.Asked(
-        StepDocuments.question(view, target.review(), question, formData, errors),
+        StepDocuments.question(view, target.review(), question, formData, errors)
+            .among(candidates(question)),
         notFor.isEmpty() ? "" : Sentence.or(onlyFor),
         notFor);
   }

@@ -49,6 +49,16 @@ public record Question(
     entries = List.copyOf(entries);
   }
 
+  /** Returns the question as a choice between these answers, or as it is if there are none. */
+  public Question among(List<String> answers) {
+    List<Pick> picks = answers.stream().map(one -> new Pick(one, one, one.equals(value))).toList();
+    return answers.isEmpty()
+        ? this
+        : new Question(
+            name, label, "", "radios", required, rule, cites, false, false, "", false, entries,
+            picks, value, parts, error);
+  }
+
   /**
    * One row of a repeating group.
    *
