@@ -130,12 +130,15 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
         .map(
             step ->
                 RequestedTask.of(
-                    release.response().or(release::submission).orElseThrow(),
-                    release.key(),
-                    Task.Kind.RELEASE,
-                    owner,
-                    name,
-                    TaskFactory.due(step.due())));
+                        release.response().or(release::submission).orElseThrow(),
+                        release.key(),
+                        Task.Kind.RELEASE,
+                        owner,
+                        name,
+                        TaskFactory.due(step.due()))
+                    .notBefore(
+                        TaskFactory.opens(step)
+                            .filter(day -> release.stage() == ReleaseStatus.Stage.CONFIRMED)));
   }
 
   private List<RequestedTask> writtenRequests(ReviewStatus review) {

@@ -1,5 +1,6 @@
 package org.candour.engine.tasks;
 
+import java.time.Instant;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
@@ -26,5 +27,9 @@ public record RequestedTask(Task task, JournalEntry cause) {
   /** Returns a key that changes when the task is asked for again. */
   public String code() {
     return task.code() + "/" + cause.sequence();
+  }
+
+  RequestedTask notBefore(Optional<Instant> from) {
+    return new RequestedTask(task.notBefore(from), cause);
   }
 }

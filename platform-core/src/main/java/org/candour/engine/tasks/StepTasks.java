@@ -15,7 +15,6 @@ import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -355,16 +354,13 @@ record StepTasks(
     if (repeat.isPresent()) {
       return repeat.map(StepTasks::noticeOf);
     }
-    Stream<Instant> windows =
-        status.due().stream()
-            .filter(StepDeadline::isOpen)
-            .flatMap(deadline -> deadline.opens().stream())
-            .map(DeadlineCalculation::reached);
+
     Optional<Instant> returns =
         awaitedReturns(status.step())
             .flatMap(step -> TaskFactory.due(step.due()))
             .map(Task.Due::before);
-    return Stream.concat(windows, returns.stream()).max(Comparator.naturalOrder());
+    return Stream.concat(TaskFactory.opens(status).stream(), returns.stream())
+        .max(Comparator.naturalOrder());
   }
 
   private static Instant noticeOf(Instant dueBefore) {

@@ -1,8 +1,10 @@
 package org.candour.engine.tasks;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.time.DeadlineCalculation;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -36,5 +38,16 @@ record TaskFactory(ReviewStatus review, StepStatus status) {
 
   private static Task.Due dateOf(StepDeadline due) {
     return new Task.Due(due.dueBefore().orElseThrow(), due.target(), due.rule().id().value());
+  }
+
+  /**
+   * Returns when the last of a step's waiting periods ends, such as a notice before publication.
+   */
+  static Optional<Instant> opens(StepStatus status) {
+    return status.due().stream()
+        .filter(StepDeadline::isOpen)
+        .flatMap(deadline -> deadline.opens().stream())
+        .map(DeadlineCalculation::reached)
+        .max(Comparator.naturalOrder());
   }
 }

@@ -13,4 +13,9 @@ public final class ReviewUrls {
   public static String document(String caseUrl, String review, String document) {
     return caseUrl + Urls.of("reviews", review, "documents", document);
   }
+
+  /** Returns the publication page with one release's form open, since a case can have several. */
+  public static String publication(String caseUrl, String review, String step) {
+    return caseUrl + "/publication?open=" + Urls.encode(review + "/" + step);
+  }
 }

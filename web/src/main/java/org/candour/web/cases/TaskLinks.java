@@ -59,7 +59,7 @@ public record TaskLinks(CaseView view) {
       case ANSWER_REQUEST -> base + "/reviewer";
       case ANSWER_CHALLENGE -> base + "#challenge";
       case REVIEW_DELAY -> DelayCard.url(view, task.review());
-      case RELEASE -> base + "/publication";
+      case RELEASE -> ReviewUrls.publication(base, task.review(), task.step());
       case COMMENT, ANSWER_COMMENTS -> ReviewUrls.document(base, task.review(), task.step());
       case CHASE -> ReturnUrls.tab(view);
       case RETURN, REPLY -> form(task, task.review().equals(ReviewType.OF_CASE) ? "do" : "return");

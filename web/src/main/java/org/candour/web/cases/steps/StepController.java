@@ -46,6 +46,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
@@ -131,7 +132,7 @@ public class StepController extends AbstractController {
     }
     if (!manual) {
       if (isPublishedByRelease(view)) {
-        return Optional.of(caseUrl(view) + "/publication");
+        return Optional.of(ReviewUrls.publication(caseUrl(view), review, step));
       }
       Optional<String> page =
           MeetingTaskLinks.url(view, review, step)

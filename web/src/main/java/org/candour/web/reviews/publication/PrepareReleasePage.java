@@ -41,7 +41,7 @@ public record PrepareReleasePage(
         CaseHeader.of(view, "/report"),
         correction ? "Prepare a corrected edition" : firstHeading,
         PublicationUrls.release(view, release),
-        PublicationUrls.page(view),
+        PublicationUrls.page(view, release),
         ((Step.Obligation) release.step().step()).answers(),
         release.offered().stream().map(file -> fileOption(release, file)).toList(),
         acceptsAttachment ? PublicationUrls.attach(view, release) : "",

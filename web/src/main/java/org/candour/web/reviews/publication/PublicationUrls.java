@@ -7,6 +7,7 @@ import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Urls;
 
 /** The URLs of the publication pages. */
@@ -20,7 +21,8 @@ final class PublicationUrls {
   /** Returns the publication page with the form of this release open. */
   static String page(CaseView view, ReleaseView release) {
     ReviewStepKey key = release.status().key();
-    return page(view) + "?open=" + Urls.encode(key.review() + "/" + key.step());
+    return ReviewUrls.publication(
+        CaseHeader.url(view.caller(), view.reference()), key.review(), key.step());
   }
 
   static String release(CaseView view, ReleaseView release) {

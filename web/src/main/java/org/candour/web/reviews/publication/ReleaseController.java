@@ -63,7 +63,7 @@ public class ReleaseController extends AbstractController {
     PublicationView view = view();
     ReleaseView release = release(view);
     if (!release.canPrepare()) {
-      return PageResponses.redirectTo(PublicationUrls.page(view.caseView()));
+      return PageResponses.redirectTo(PublicationUrls.page(view.caseView(), release(view)));
     }
     return PrepareReleaseForm.flow(() -> preparePage(view, release))
         .editing(PrepareReleaseForm.initial(view.caseView(), release))
@@ -172,7 +172,7 @@ public class ReleaseController extends AbstractController {
     PublicationView view = view();
     return release(view).canWithdraw()
         ? withdrawalFlow(view).show()
-        : PageResponses.redirectTo(PublicationUrls.page(view.caseView()));
+        : PageResponses.redirectTo(PublicationUrls.page(view.caseView(), release(view)));
   }
 
   /** Not marked as heavy, so that a busy service never turns a withdrawal away. */
@@ -224,7 +224,9 @@ public class ReleaseController extends AbstractController {
             flow.submit(
                 data,
                 options -> publications.execute(user(), reference, command, options),
-                view -> PageResponses.redirectTo(PublicationUrls.page(view.caseView()), message)));
+                view ->
+                    PageResponses.redirectTo(
+                        PublicationUrls.page(view.caseView(), release(view)), message)));
   }
 
   private PublicationView searchedView() {
