@@ -34,7 +34,8 @@ class OneMechanismTest {
     assertThat(classes(WEB, uses(FailureReasons.class)))
         .as(
             "an upload collects the reasons for each of its files, and a referral keeps them across a redirect")
-        .containsExactlyInAnyOrder("FormFlow", "FileUploadHandler", "ReferralJourney");
+        .containsExactlyInAnyOrder(
+            "FormFlow", "FileUploadHandler", "StepUploads", "ReferralJourney");
     assertThat(classes(WEB, calls(PageResponses.class, "render")))
         .containsExactlyInAnyOrder("FormFlow", "PageResponses");
     assertThat(classes(WEB, calls(ErrorSummary.class, "of"))).containsExactly("FormView");

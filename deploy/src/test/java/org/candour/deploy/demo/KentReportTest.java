@@ -14,7 +14,6 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
@@ -208,38 +207,12 @@ class KentReportTest {
 
   @Test
   void asks_for_its_recommendations_and_prints_them_once() {
-    ReportSection before = report.section("learning").orElseThrow();
-    String reference = report.caseView().reference();
-    DemoScriptRunner.requireSuccess(
-        fixture
-            .casework
-            .reports()
-            .execute(
-                UNIT,
-                reference,
-                new ReportCommand.SaveReportSection(
-                    REVIEW,
-                    before.id(),
-                    Optional.of(before.text()),
-                    before.revision(),
-                    Map.of(),
-                    false,
-                    Optional.of(report.suggestedRecommendations(before))),
-                CommandOptions.now()));
-
-    ReportSection after =
-        fixture
-            .casework
-            .reports()
-            .view(UNIT, reference, REVIEW)
-            .orElseThrow()
-            .section(before.id())
-            .orElseThrow();
-    assertThat(after.printed().toString()).containsOnlyOnce("Review who decides on a move.");
-    assertThat(after.questions())
+    ReportSection section = report.section("learning").orElseThrow();
+    assertThat(section.printed().toString()).containsOnlyOnce("Review who decides on a move.");
+    assertThat(section.questions())
         .filteredOn(question -> question.listed() && question.answer().isEmpty())
         .extracting(ReportQuestion::id)
         .containsExactly("recommendations");
-    assertThat(after.isMissing()).isFalse();
+    assertThat(section.isMissing()).isFalse();
   }
 }

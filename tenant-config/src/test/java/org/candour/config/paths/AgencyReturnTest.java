@@ -138,14 +138,14 @@ class AgencyReturnTest {
   }
 
   @Test
-  void stays_owed_after_the_decision_until_it_arrives_and_holds_nothing_up() {
+  void closes_at_the_decision_if_no_report_could_use_it_but_can_still_be_sent() {
     CaseDriver c = decided(requested());
 
-    assertThat(status(c)).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
-    assertThat(c.step("returns").overtaken()).isFalse();
+    assertThat(status(c)).isEqualTo(AgencyReturn.Status.CLOSED);
     assertThat(PendingTask.in(c.assessment()))
         .extracting(PendingTask::step)
-        .contains("returns", "report");
+        .contains("report")
+        .doesNotContain("returns");
 
     assertThat(status(sent(c))).isEqualTo(AgencyReturn.Status.RECEIVED);
   }
@@ -157,7 +157,7 @@ class AgencyReturnTest {
 
   @Test
   void is_closed_only_by_the_business_unit_with_a_reason_and_stays_missed() {
-    CaseDriver c = decided(requested()).on("2026-03-16");
+    CaseDriver c = requested().on("2026-03-16");
     assertThat(c.by("officer").refused(close("Busy."))).contains("Only the business unit");
     assertThat(c.by("manager").refused(close(" "))).contains("Enter why");
 

@@ -159,8 +159,6 @@ class ReviewProgressTest {
   void without_a_review_later_stages_are_not_needed_and_no_clock_runs() {
     CaseDriver c = decided(FRAMEWORK, "2026-03-16", "none");
     c.by("manager").does(c.done("report"));
-    assertThat(stages(c)).contains("Returns IN_PROGRESS");
-    c.reporting("2026-03-16").does(c.returned("returns", "force", "nil"));
 
     assertThat(stages(c))
         .containsExactly(
@@ -170,11 +168,11 @@ class ReviewProgressTest {
   }
 
   @Test
-  void a_return_that_was_overdue_stays_overdue_and_can_still_be_sent() {
+  void a_return_that_was_overdue_stays_missed_and_can_still_be_sent() {
     CaseDriver c = decided(FRAMEWORK, "2026-03-16", "review");
     assertThat(c.step("returns").due())
         .extracting(StepDeadline::state)
-        .containsExactly(StepDeadline.State.OVERDUE);
+        .containsExactly(StepDeadline.State.MISSED);
 
     c.by("manager").reporting("2026-03-16").does(c.returned("returns", "force", "return"));
 
