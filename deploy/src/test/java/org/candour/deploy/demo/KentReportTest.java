@@ -12,9 +12,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
@@ -28,6 +31,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.FamilyMember;
 import org.candour.web.common.sections.SectionEditor;
 import org.candour.web.reviews.reports.ReportEditorPage;
 import org.junit.jupiter.api.AfterAll;
@@ -213,6 +217,40 @@ class KentReportTest {
         .filteredOn(question -> question.listed() && question.answer().isEmpty())
         .extracting(ReportQuestion::id)
         .containsExactly("recommendations");
-    assertThat(section.isMissing()).isFalse();
+    assertThat(section.gaps())
+        .filteredOn(SectionGap::blocking)
+        .extracting(SectionGap::text)
+        .containsExactly("Copied text not checked");
+  }
+
+  @Test
+  void gives_the_first_notice_as_well_as_the_one_after_a_later_death() throws Exception {
+    try (ReportingFixture own = new ReportingFixture("kent")) {
+      String reference =
+          reports()
+              .filter(
+                  view ->
+                      !view.decided()
+                          && view.caseView().family().subjects().stream()
+                              .noneMatch(FamilyMember::hasDied))
+              .findFirst()
+              .orElseThrow()
+              .caseView()
+              .reference();
+      for (CaseCommand command :
+          List.of(
+              new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))),
+              new ProgressCommand.DoStep(
+                  REVIEW, "national-notification", Optional.empty(), Optional.empty(), Map.of()))) {
+        DemoScriptRunner.requireSuccess(
+            own.casework.cases().execute(UNIT, reference, command, CommandOptions.now()));
+      }
+
+      ReportView after = own.casework.reports().view(UNIT, reference, REVIEW).orElseThrow();
+
+      assertThat(after.section("case-details").orElseThrow().printed().toString())
+          .containsPattern(
+              "National Panel notified, \\d.*National Panel notified, after the death, \\d");
+    }
   }
 }

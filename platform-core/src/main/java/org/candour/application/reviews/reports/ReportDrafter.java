@@ -31,9 +31,15 @@ import org.candour.engine.reports.ReviewAnswer;
 /**
  * Drafts the tables of a report from the record's dates, names and choices. They are changed by
  * correcting the record.
+ *
+ * @param datesEachEvent whether it gives every notice and a death, which earlier layouts did not
  */
 record ReportDrafter(
-    ReviewRecord record, ReportTemplate template, ReportLayout layout, boolean tabulatesDeaths) {
+    ReviewRecord record,
+    ReportTemplate template,
+    ReportLayout layout,
+    boolean tabulatesDeaths,
+    boolean datesEachEvent) {
 
   private static final String NOT_RECORDED = "Not recorded";
 
@@ -191,8 +197,12 @@ record ReportDrafter(
       if (step.step() instanceof Step.Obligation notice
           && notice.recipientNames().contains(template.recipient())
           && template.drawsOn(record.review().type(), notice.id())) {
-        step.knownDate()
-            .ifPresent(met -> rows.add(List.of(notice.doneName(), LondonTime.format(met.day()))));
+        for (StepStatus given : datesEachEvent ? step.occurrences().toList() : List.of(step)) {
+          given
+              .knownDate()
+              .ifPresent(
+                  met -> rows.add(List.of(describeNotice(given), LondonTime.format(met.day()))));
+        }
       }
     }
     for (StepStatus step : decided()) {
@@ -225,12 +235,22 @@ record ReportDrafter(
     return rows;
   }
 
+  /** A notice that a later death raised says so, or it would read as a late first notice. */
+  private String describeNotice(StepStatus notice) {
+    boolean ofDeath = datesEachEvent && !notice.schedule().deaths().isEmpty();
+    return notice.step().doneName() + (ofDeath ? ", after the death" : "");
+  }
+
   private List<List<String>> subject() {
     FamilyMember subject = record.family().subjects().get(0);
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Name", subject.name().orElse(NOT_RECORDED)));
     subject.otherNames().ifPresent(names -> rows.add(List.of("Also known as", names)));
     rows.add(List.of("Date of birth", subject.born().map(Value::displayText).orElse(NOT_RECORDED)));
+    subject
+        .diedOn()
+        .filter(died -> datesEachEvent)
+        .ifPresent(died -> rows.add(List.of("Date of death", died.displayText())));
     rows.add(
         List.of(
             "Sex",

@@ -142,7 +142,12 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       ReportLayout layout,
       UncheckedText unchecked) {
     ReportDrafter drafter =
-        new ReportDrafter(record, template, layout, ReportLayout.tabulatesDeaths(status));
+        new ReportDrafter(
+            record,
+            template,
+            layout,
+            ReportLayout.tabulatesDeaths(status),
+            ReportLayout.isConcise(status));
     SectionTextDrafter texts = new SectionTextDrafter(record, template, status);
     ReportContent content = new ReportContent(template, status, record.answers(), record.plan());
     ReportGaps gaps = new ReportGaps(content, record.family().subjects(), unchecked);
