@@ -102,6 +102,10 @@ public final class StepPrerequisites {
     if (step.state() == State.NOT_ASKED) {
       return after.outcomes().isEmpty() ? skipping(step) : new PrerequisiteState(true, List.of());
     }
+    if (!step.earlier().isEmpty()) {
+      // It was given. That it is owed again, after a death or for another person, holds nothing up.
+      return new PrerequisiteState(false, List.of());
+    }
     boolean reported = step.step().items().reportsOnActions() && step.met().isPresent();
     if (step.state() != State.MET && !reported) {
       return new PrerequisiteState(false, List.of(List.of(step)));

@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
@@ -16,7 +17,9 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepPrerequisites;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.CasePageFixture;
@@ -120,5 +123,19 @@ class LaterDeathTest {
         .anyMatch(shown -> shown.task().step().equals("panel-notified"));
     assertThat(aCase.reported(given).view().tasks())
         .noneMatch(shown -> shown.task().step().equals("panel-notified"));
+  }
+
+  @Test
+  void holds_up_nothing_that_followed_the_first_notice() {
+    CasePageFixture aCase = notified(Notice.ON_THE_REFERRAL, new Value.YesNo(false)).with(DEATH);
+    ReviewStatus review = aCase.view().assessment().reviews().get(0);
+
+    StepPrerequisites.PrerequisiteState needed =
+        new StepPrerequisites(id -> review.step(id).orElseThrow())
+            .to(review.type().step("decision").orElseThrow());
+
+    assertThat(needed.first().stream().flatMap(List::stream))
+        .extracting(status -> status.step().id())
+        .containsExactly("papers-sent");
   }
 }
