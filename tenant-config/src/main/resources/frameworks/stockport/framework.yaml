@@ -11,7 +11,7 @@ changes: >-
   The administrator sends one request, which gives the terms of reference, period and dates that the panel decided. The panel must now give those terms, and a Word document is optional.
   Each agency sends one return, with its chronology or to say that it was not involved. No one is chased once the review panel has agreed its findings.
   One task records the discussion, the report, its sign-off, the recommendations and the actions. An integration must add the recommendations before it records the sign-off.
-  Owners are asked to accept their actions when the plan is circulated.
+  Each owner is emailed their action to accept, so nobody has a task to ask them.
   Telling the family, inviting them and recording what they say are one task, as are inviting and hearing practitioners.
   Form A asks what happened first. It no longer repeats the telephone number, or asks separately for the safeguarding lead's view.
   No deadline has changed, and the same people make each decision.
@@ -1092,7 +1092,7 @@ reviews:
         level: remind
         also carries: [ST-N-06]
         tells: [each involved agency]
-        notice says: The action plan from a learning review has been agreed. Please read and accept your agency's actions.
+        notice says: The action plan from a learning review has been agreed. If your agency has an action, we have emailed its owner to accept it.
         set by case: The policy does not set a deadline.
       actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: performance-manager, after: [action-plan-circulated], rule: ST-N-06, replaced by: the record }
       plan-monitored:

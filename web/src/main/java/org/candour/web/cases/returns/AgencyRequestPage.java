@@ -4,6 +4,8 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Register;
 import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
@@ -66,7 +68,10 @@ public record AgencyRequestPage(
         target.guidance(),
         target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),
         target.step().stream()
-            .flatMap(step -> step.step().askedQuestions().stream())
+            .flatMap(
+                step ->
+                    step.step().askedQuestions().stream()
+                        .filter(question -> isOnFullReturn(step.step(), question)))
             .map(question -> question.field().label())
             .toList(),
         groups,
@@ -77,5 +82,13 @@ public record AgencyRequestPage(
             .map(question -> Question.of(question, form, errors))
             .toList(),
         mailServer);
+  }
+
+  /** Leaves out the questions that come only with an alternative to the usual, first, answer. */
+  private static boolean isOnFullReturn(Step step, PathwayQuestion question) {
+    return question.onlyFor().isEmpty()
+        || (step instanceof Step.Obligation duty
+            && !duty.answers().isEmpty()
+            && question.onlyFor().contains(duty.answers().get(0).id()));
   }
 }
