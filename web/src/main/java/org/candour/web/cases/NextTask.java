@@ -58,6 +58,7 @@ public class NextTask {
   private static Response redirectToFirst(CaseTaskList tasks, FlashMessage message) {
     CaseView view = tasks.view();
     return tasks.rows().stream()
+        .filter(row -> !isReminder(row))
         .findFirst()
         .filter(row -> !startsAtCase(row, view))
         .map(row -> PageResponses.redirectToTask(new TaskLinks(view).url(row), message))
@@ -70,5 +71,10 @@ public class NextTask {
   private static boolean startsAtCase(Row row, CaseView view) {
     return view.isLimited()
         && row.task().filter(task -> task.kind() == Task.Kind.RETURN).isPresent();
+  }
+
+  /** A private reminder has no page on which to do it. */
+  private static boolean isReminder(Row row) {
+    return row.listed().path().contains("/notes#");
   }
 }

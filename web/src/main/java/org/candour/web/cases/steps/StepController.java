@@ -26,6 +26,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.messaging.mail.NoticeView;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportService;
@@ -36,6 +37,7 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.StepItems;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.UploadedReturn;
@@ -214,6 +216,16 @@ public class StepController extends AbstractController {
   private static Optional<String> listPath(CaseView view, StepItems items) {
     if (items.concernsContacts()) {
       return Optional.of("/contacts");
+    }
+    if (items.isFor(StepItems.ForEach.COMPLETED_ACTION) && view.caller().canManageCases()) {
+      Optional<String> check =
+          view.assessment().plan().actions().stream()
+              .filter(ActionStatus::awaitsCheck)
+              .findFirst()
+              .map(action -> Urls.of("actions", ActionView.number(action.action()), "check"));
+      if (check.isPresent()) {
+        return check;
+      }
     }
     if (items.concernsEachAction()
         || (items.concernsLearning() && CaseLearning.isAvailable(view))) {
