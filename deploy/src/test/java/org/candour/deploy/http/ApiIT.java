@@ -313,7 +313,7 @@ class ApiIT {
       JsonNode others =
           tried(
               trialPath,
-              trialPath.contains("/6/")
+              trialPath.contains("/7/")
                   ? "partnership: dudley" + example.formatted("no")
                   : text.replaceFirst("(?m)^partnership: mk-together", "partnership: dudley"));
       assertEquals("partnership", others.at("/defects/0/path").asText(), others::toString);

@@ -35,7 +35,7 @@ record SeveralSubjects(
     List<Relative> relatives) {
   private static final Value YES = new Value.YesNo(true);
   private static final Value NO = new Value.YesNo(false);
-  private static final int MOST_ACTS = 120;
+  private static final int MOST_ACTS = 250;
 
   record Subject(
       String name, String sex, String born, Optional<String> died, Map<String, Value> facts) {}

@@ -113,6 +113,6 @@ class AgencyContactIT extends AbstractUserStory {
     karen.reads("Last saved by Tom Ferris", "Calls.pdf");
     karen.answers(KNOWN, "Three calls in two years. I have asked both officers.");
     karen.presses("Send return");
-    karen.reads("return has been sent", "You can withdraw");
+    karen.reads("return has been sent", "What you have sent");
   }
 }

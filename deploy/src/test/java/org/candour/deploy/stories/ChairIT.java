@@ -19,7 +19,8 @@ class ChairIT extends AbstractUserStory {
     BrowserUser grace = signsIn("Grace Adeyemi").untracked();
     String aCase = thePanelDisagrees(grace);
     oneMemberAgreesElsewhere(signsIn("David Oyelaran"), aCase);
-    String meeting = grace.schedulesMeeting(aCase, "recommendation");
+    String meeting =
+        grace.schedulesMeeting(aCase, "recommendation", BrowserUser.weekdaysAgo(0), "0:02");
     assertTrue(meeting.contains("/mktsp/"), meeting);
     StoryUser karen = signsIn("Karen Shaw");
     seesWhoIsMissing(karen, meeting);

@@ -47,9 +47,9 @@ class WordReturnIT extends AbstractUserStory {
         "file",
         new FilePayload("Letter.txt", "text/plain", "Seen once.".getBytes(StandardCharsets.UTF_8)));
     tom.presses("Continue");
-    tom.reads("It will go in the pack as it is");
+    tom.reads("It will go in the pack as it is", "Letter.txt");
     tom.presses("Send return");
-    tom.reads("return has been sent", "Letter.txt");
+    tom.reads("return has been sent");
   }
 
   private static FilePayload filled(byte[] blank) throws IOException {
