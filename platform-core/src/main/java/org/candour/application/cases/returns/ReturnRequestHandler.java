@@ -241,6 +241,10 @@ final class ReturnRequestHandler {
     requireListed(chase.agencies(), chase.newContacts().keySet().stream(), Set.of());
     enrolContacts();
     append(contactEvents(Map.of()), Optional.empty(), EntryBasis.ACT);
+    // A duty with no due date is nobody's task until it is asked for, so nobody could be emailed.
+    Set<String> unasked = new TreeSet<>(chase.agencies());
+    unasked.removeIf(this::hasTask);
+    recordChase(unasked);
     RequestReceipt receipt = receipt(chase.agencies());
     Set<String> chased =
         receipt.deliveries().stream()
@@ -251,13 +255,27 @@ final class ReturnRequestHandler {
       throw RollbackException.refused(
           receipt.deliveries().stream().map(ReturnRequestHandler::noAddress).toList());
     }
-    append(
-        List.of(
-            new AgencyEvent.AgenciesAsked(
-                command.review(), command.step(), chased, Optional.empty(), true, Map.of())),
-        Optional.empty(),
-        EntryBasis.ACT);
+    recordChase(
+        chased.stream().filter(agency -> !unasked.contains(agency)).collect(Collectors.toSet()));
     return receipt;
+  }
+
+  private boolean hasTask(String agency) {
+    return context.data().cases().load(open().row(), context.now()).derived().tasks().stream()
+        .filter(
+            task -> task.review().equals(command.review()) && task.step().equals(command.step()))
+        .anyMatch(task -> task.owner().agency().equals(Optional.of(agency)));
+  }
+
+  private void recordChase(Set<String> agencies) {
+    if (!agencies.isEmpty()) {
+      append(
+          List.of(
+              new AgencyEvent.AgenciesAsked(
+                  command.review(), command.step(), agencies, Optional.empty(), true, Map.of())),
+          Optional.empty(),
+          EntryBasis.ACT);
+    }
   }
 
   private static Reason noAddress(RequestReceipt.Delivery delivery) {
