@@ -55,14 +55,20 @@ final class ExpectedData {
         String reference = stored.getKey();
         JsonNode journal = service.readJson(reader, path + "/" + reference + "/journal");
         JsonNode entries = journal.path("entries");
+        List<String> kinds = texts(stored.getValue().get("kinds"));
+        // The upgrade may add entries that record a case's protections, and nothing else.
         softly
-            .assertThat(field(entries, "kind"))
+            .assertThat(field(entries, "kind").stream().limit(kinds.size()))
             .as(reference)
-            .isEqualTo(texts(stored.getValue().get("kinds")));
+            .containsExactlyElementsOf(kinds);
         softly
-            .assertThat(field(entries, "hash"))
+            .assertThat(field(entries, "kind").stream().skip(kinds.size()))
             .as(reference)
-            .endsWith(stored.getValue().get("hash").asText());
+            .isSubsetOf("protections-recorded");
+        softly
+            .assertThat(entries.path(kinds.size() - 1).path("hash").asText())
+            .as(reference)
+            .isEqualTo(stored.getValue().get("hash").asText());
         softly.assertThat(journal.at("/chain/holds").asBoolean()).as(reference).isTrue();
       }
     }
