@@ -18,12 +18,18 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.reports.SendingRule;
 
 /** Attaches a review's documents, and comments on their drafts. */
 record DocumentWork(Visit visit) {
 
   /** Attaches each document that the step needs, and a new version of one that was sent back. */
   void attach(String option, Optional<String> agency) {
+    // A review that came with its report already sent has no task to prepare another.
+    if (SendingRule.refusal(visit.review(), visit.task().step(), visit.view().history())
+        .isPresent()) {
+      upload(Optional.of(ReviewDocument.OUTSIDE_REPORT), Optional.empty());
+    }
     for (PathwayQuestion question : visit.step().questions()) {
       if (question.isDocument()
           && question.rule().isPresent()
