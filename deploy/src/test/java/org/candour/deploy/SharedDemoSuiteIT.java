@@ -12,7 +12,11 @@ import org.junit.platform.suite.api.Suite;
  * once. The whole run takes classes in alphabetical order, so this long suite starts early.
  */
 @Suite(failIfNoTests = false)
-@SelectPackages({"org.candour.deploy.browser", "org.candour.deploy.http"})
+@SelectPackages({
+  "org.candour.deploy.browser",
+  "org.candour.deploy.http",
+  "org.candour.deploy.journey"
+})
 @SelectClasses(
     value = DailyBackupJobIT.class,
     names = {

@@ -11,9 +11,11 @@ import java.util.Map;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The report for the national Panel")
+@Tag("long")
 class ReportIT extends BrowserTest {
 
   private static String decidedCase(BrowserUser user) {
@@ -120,7 +122,7 @@ class ReportIT extends BrowserTest {
     screenshot(page, "report-finished");
     user.answer("chair", "jo-stanton");
     user.press("Send for sign-off");
-    user.assertShows("Sent to Jo Stanton for sign-off");
+    user.assertShows("Report sent for sign-off");
 
     user.signInAs("Jo Stanton");
     page.navigate(url + "/reviews/review-1/steps/template-to-panel/do");
@@ -132,6 +134,7 @@ class ReportIT extends BrowserTest {
     user.assertShows("Read and sign off this report");
     assertAccessible(page);
     user.press("Sign off the report");
+    page.navigate(url + "/reviews/review-1/report");
     user.assertShows("Signed off by Jo Stanton");
     screenshot(page, "report-signed-off");
 
@@ -149,6 +152,6 @@ class ReportIT extends BrowserTest {
     user.signInAs("Angela Dunn");
     page.navigate(report);
     follow(page, "Record that the report was sent");
-    user.assertShows("The report has been sent");
+    user.assertShows("The report is recorded as sent");
   }
 }

@@ -6,6 +6,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -27,9 +28,29 @@ public record MailingDemo(RunningService service, GreenMail mailServer) implemen
     GreenMail mailServer =
         new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
     mailServer.start();
-    int port = RunningService.freePort();
     Map<String, String> settings = new HashMap<>(environment);
     settings.putAll(TestClock.settings());
+    return start(home, RunningService.freePort(), mailServer, settings, options);
+  }
+
+  /** Stops the service, and starts it again at the same address with this offset to its clock. */
+  public MailingDemo restart(Duration clockOffset) {
+    service.close();
+    return start(
+        service.home(),
+        service.baseUrl().getPort(),
+        mailServer,
+        TestClock.settings(clockOffset),
+        JavaCommand.FAST_STARTUP);
+  }
+
+  private static MailingDemo start(
+      Path home,
+      int port,
+      GreenMail mailServer,
+      Map<String, String> environment,
+      List<String> options) {
+    Map<String, String> settings = new HashMap<>(environment);
     settings.put("CANDOUR_MAIL_HOST", "127.0.0.1");
     settings.put("CANDOUR_MAIL_PORT", Integer.toString(mailServer.getSmtp().getPort()));
     settings.put("CANDOUR_MAIL_ENCRYPTION", "none");

@@ -36,7 +36,11 @@ public final class TestClock {
 
   /** Returns the settings that put a demo on this clock. */
   public static Map<String, String> settings() {
-    return Map.of(SETTING, OFFSET.toString());
+    return settings(OFFSET);
+  }
+
+  static Map<String, String> settings(Duration offset) {
+    return Map.of(SETTING, offset.toString());
   }
 
   /** Returns settings under which a demo records only what is past for every test process. */

@@ -51,6 +51,7 @@ final class Cast {
   private final Map<PersonId, Role> roles = new LinkedHashMap<>();
   private final Set<Map.Entry<PersonId, String>> conflicts = new HashSet<>();
   private final PersonId manager;
+  private final String idPrefix;
   private int appointed;
 
   private record Role(String agency, Holding holding) {
@@ -66,12 +67,16 @@ final class Cast {
     }
   }
 
-  Cast(Services services, Framework framework) {
+  /**
+   * @param idPrefix keeps the people apart from those of other partnerships in the same database
+   */
+  Cast(Services services, Framework framework, String idPrefix) {
+    this.idPrefix = idPrefix;
     this.services = services;
     this.framework = framework;
     Post first =
         framework.posts().values().stream().filter(Post::inBusinessUnit).findFirst().orElseThrow();
-    manager = new PersonId("manager");
+    manager = new PersonId(idPrefix + "manager");
     roles.put(
         manager, new Role(first.agency().orElse(agencies().get(0)), new HoldsPost(first.id())));
     services
@@ -221,7 +226,7 @@ final class Cast {
   }
 
   private PersonId next(String label) {
-    return new PersonId("p%03d-%s".formatted(++appointed, label));
+    return new PersonId("%sp%03d-%s".formatted(idPrefix, ++appointed, label));
   }
 
   /**
@@ -306,6 +311,28 @@ final class Cast {
     return everyone().stream()
         .filter(person -> roles.get(person).holding().equals(new WorksFor(agency)))
         .toList();
+  }
+
+  /** Returns everyone who works for an agency, starting with its contacts. */
+  List<PersonId> of(String agency) {
+    return Stream.concat(
+            contacts(agency).stream(),
+            everyone().stream().filter(person -> roles.get(person).agency().equals(agency)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the person whom the pages call by this name. */
+  PersonId named(String name) {
+    String id =
+        "%sp%03d-"
+            .formatted(
+                idPrefix,
+                name.equals("Manager") ? 0 : Integer.parseInt(name.substring("Person ".length())));
+    return everyone().stream()
+        .filter(person -> person.value().startsWith(id))
+        .findFirst()
+        .orElse(manager);
   }
 
   List<PersonId> everyone() {

@@ -10,6 +10,7 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.Store;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
@@ -29,25 +30,31 @@ record World(Services services, Framework framework, Cast cast, Dice dice, Tally
   /** Opens a partnership that wrote its own policy. */
   static World open(InstallationFixture installation, ByteString policy, long seed) {
     Services services = Policy.services(installation);
+    return of(services, provision(installation.store(), services, policy), seed);
+  }
+
+  static Framework provision(Store store, Services services, ByteString policy) {
     Framework framework = InstallationFixture.TEXTS.framework(policy);
     services.clock().advanceTo(LondonTime.startOf(framework.inForceFrom()));
-    installation
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              TenantProvisioner.open(
-                  tx, framework.partnership(), framework, policy, services.clock().instant());
-              return framework;
-            });
-    return of(services, framework, seed);
+    store.inTransactionWithRetry(
+        tx -> {
+          TenantProvisioner.open(
+              tx, framework.partnership(), framework, policy, services.clock().instant());
+          return framework;
+        });
+    return framework;
   }
 
   /** Fills a partnership that has just been opened. */
   static World of(Services services, Framework framework, long seed) {
+    return of(services, framework, seed, "");
+  }
+
+  static World of(Services services, Framework framework, long seed, String idPrefix) {
     return new World(
         services,
         framework,
-        new Cast(services, framework),
+        new Cast(services, framework, idPrefix),
         new Dice(new Random(seed * 1_000_003 + framework.partnership().value().hashCode())),
         new Tally(services.clock()));
   }
