@@ -506,6 +506,7 @@
             <exclude>**/*$*</exclude>
             <exclude>org/candour/deploy/browser/*</exclude>
             <exclude>org/candour/deploy/http/*</exclude>
+            <exclude>org/candour/deploy/journey/*</exclude>
             <exclude>org/candour/deploy/stories/*</exclude>
             <exclude>**/ConfidentialityIT.java,**/IsolationIT.java</exclude>
             <exclude>**/DailyBackupJobIT.java,**/GeneratedClientIT.java,**/PolicyCommandIT.java,**/RefusalsIT.java</exclude>
