@@ -9,7 +9,7 @@ import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
 import org.candour.domain.rule.Sentence;
 
-/** Tells whoever manages a meeting which of its members will get no email about it. */
+/** Builds the warning that names the members who cannot be emailed about a meeting. */
 @ApplicationScoped
 public class MeetingEmailWarning {
   @Inject MailService mailService;
