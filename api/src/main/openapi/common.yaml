@@ -709,6 +709,7 @@ components:
             - sitting-called-off
             - case-set-aside
             - case-passed-on
+            - review-set-aside
             - delay-started
             - delay-reviewed
             - delay-ended

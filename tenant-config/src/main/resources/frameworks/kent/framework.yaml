@@ -11,6 +11,7 @@ changes: >-
   An agency summary asks about the facts and the agency's involvement in one question.
   The report takes what happened from the referral, and starts its learning from the summaries. If there is no review, it asks about further learning once.
   Every referral for a review starts with what happened.
+  No referral asks whether the national Panel was notified. A rapid review says that it was, and replaces an undecided referral to the Practice Review Group.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -308,7 +309,7 @@ reviews:
       cites: Framework, Duty to notify
       level: refuse
       by: [local-authority]
-      facts: [child-name, born, incident-on, council-aware, panel-notified, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
+      facts: [child-name, born, incident-on, council-aware, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       warnings:
         - when: { fact: place, is: elsewhere-in-england }
           advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
@@ -318,6 +319,7 @@ reviews:
           level: warn
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview and starts the draft report.", takes: text, means: account of what happened }
+        panel-notified: { must be: yes, rule: KE-E-04, replaced by: the record }
         national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, means: something else, personal: no, rule: KE-F-02 }
         initial-assessment:
           name: Which key areas should the rapid review consider?
@@ -1252,11 +1254,11 @@ reviews:
     cites: Framework, Introduction
     level: refuse
     assumed: The framework does not describe how the group decides. There is no statutory deadline, and a practice review follows the same steps as it would after a rapid review.
-    for: [{ none of: [{ fact: panel-notified }] }, { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }]
+    for: [{ none of: [{ fact: panel-notified, if not known: no }] }, { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }]
     otherwise: If a child's case was notified to the national Panel, refer it for a Rapid Review. Refer an adult's case to the Kent and Medway Safeguarding Adults Board.
     referral:
       rule: KE-E-10
-      facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
+      facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
         why-criteria:
           name: What happened, and why do you think it meets the criteria for a practice review?

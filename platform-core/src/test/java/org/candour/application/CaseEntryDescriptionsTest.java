@@ -223,9 +223,10 @@ class CaseEntryDescriptionsTest {
       123 Person in a further referral | As given in referral R-1.
       124 Case details in a further referral | As given in referral R-1.
       125 Passed to another area | Agreed on 1 April 2026.
-      126 Delay recorded | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
-      127 Delay reviewed | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
-      128 Delay ended | Ended on 1 April 2026.
+      126 Review ended: another review | Opened by mistake.
+      127 Delay recorded | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
+      128 Delay reviewed | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
+      129 Delay ended | Ended on 1 April 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -407,6 +408,7 @@ class CaseEntryDescriptionsTest {
         new FurtherReferralEvent.PersonReferred("r1", "R-1", 1, Optional.empty(), Map.of()),
         new FurtherReferralEvent.FactsReferred("r1", "R-1", 0, Optional.of("subject"), Map.of()),
         new ReviewEvent.CasePassedOn(DAY, Map.of()),
+        new ReviewEvent.ReviewSetAside("review-1", Optional.empty(), REASON),
         new DelayEvent.DelayStarted("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
         new DelayEvent.DelayReviewed("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
         new DelayEvent.DelayEnded("r1", DAY));

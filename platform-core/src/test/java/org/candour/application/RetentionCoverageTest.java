@@ -36,7 +36,7 @@ class RetentionCoverageTest {
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       ReferralAdded PersonReferred FactsReferred
-      SubjectRecorded DelayStarted DelayReviewed
+      SubjectRecorded ReviewSetAside DelayStarted DelayReviewed
       ReturnClosed ReturnUploaded MoreTimeAsked ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised

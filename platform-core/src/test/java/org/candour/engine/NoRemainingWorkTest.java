@@ -80,7 +80,9 @@ class NoRemainingWorkTest {
     void ends_with_its_last_step_and_stops_its_recurring_duties() {
       assertEquals(Optional.empty(), ended(first));
       assertEquals(StepStatus.State.OPEN, first.step("news").state());
-      assertEquals(Optional.of("Do a"), ended(both).map(reviewEnding -> reviewEnding.by().name()));
+      assertEquals(
+          Optional.of("Do a"),
+          ended(both).map(reviewEnding -> reviewEnding.by().orElseThrow().name()));
       assertEquals(Optional.of(at("Wed 4 Mar 2026 9:00")), ended(both).map(ReviewEnding::when));
       assertEquals(StepStatus.State.NOT_ASKED, both.step("news").state());
       assertEquals(List.of(), both.assessment().open());

@@ -7,6 +7,7 @@ import org.candour.api.common.problem.ReasonResponse;
 import org.candour.api.common.problem.RuleResponse;
 import org.candour.api.common.view.FindingResponse;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewEnding;
@@ -55,11 +56,17 @@ public record ReviewResponse(
     }
   }
 
-  /** The step that ended a review, and its outcome. */
+  /**
+   * The step that ended a review, and its outcome. No step ends one that is replaced or was opened
+   * by mistake.
+   */
   public record ClosedResponse(String step, String outcome, EventTime when, RuleResponse rule) {
     static ClosedResponse of(ReviewEnding closed) {
       return new ClosedResponse(
-          closed.by().id(), closed.outcome(), closed.when(), RuleResponse.of(closed.rule()));
+          closed.by().map(Step::id).orElse(""),
+          closed.outcome(),
+          closed.when(),
+          RuleResponse.of(closed.rule()));
     }
   }
 

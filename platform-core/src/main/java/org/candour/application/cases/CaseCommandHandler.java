@@ -339,7 +339,7 @@ public record CaseCommandHandler(CommandContext context) {
       return List.of(DelayEventMapper.eventFor(delayCommand));
     }
     if (command instanceof ReviewCommand reviewCommand) {
-      return new ReviewEventMapper(context, journal).eventsFor(reviewCommand);
+      return new ReviewEventMapper(context, row, journal).eventsFor(reviewCommand);
     }
     if (command instanceof AgencyCommand agencyCommand) {
       return new AgencyRequestEventMapper(context, row.id(), journal).eventsFor(agencyCommand);

@@ -86,7 +86,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         (request, opened) -> {
           CommandContext context = new CommandContext(request, options);
           List<JournalEvent> events =
-              new ReviewEventMapper(context, opened.journal()).eventsFor(command);
+              new ReviewEventMapper(context, opened.row(), opened.journal()).eventsFor(command);
           // The forecast draws on the whole case, so it is only for those who read it all.
           return currentView(request, opened).isLimited() || !opened.undeclared().isEmpty()
               ? Optional.empty()

@@ -393,7 +393,7 @@ public record CaseView(
     if (!review.agency().isEmpty()) {
       return framework().register().agencyName(review.agency());
     }
-    return referrals().of(review.review()).stream()
+    return referrals().filedUnder(review.review()).stream()
         .map(referral -> referral.acceptance().orElse(referral))
         .filter(CaseReferral::openedReview)
         .findFirst()

@@ -45,9 +45,9 @@ public record Incident(Facts facts) {
       CaseView view, ReviewStatus review, CaseReferral referral) {
     Map<String, Value> given = new HashMap<>(referral.facts());
     given.putAll(referral.answers());
+    boolean openedCase = referral.opened(view.assessment().reviews().get(0));
     Facts answers =
-        new Facts(given)
-            .with(referral.openedReview() ? view.assessment().facts().values() : Map.of());
+        new Facts(given).with(openedCase ? view.assessment().facts().values() : Map.of());
     return Stream.concat(
             referral.questions(review.type()),
             view.framework().facts().values().stream().filter(Incident::isAccount))

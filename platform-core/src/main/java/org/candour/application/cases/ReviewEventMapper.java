@@ -4,15 +4,30 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.cases.ReviewReplacement;
+import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.validation.FactsAnswered;
 
 /** Maps referrals and commands on reviews and facts to events. */
-public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
+public record ReviewEventMapper(
+    CommandContext context, CaseRow row, PartnershipData.StoredJournal journal) {
   List<JournalEvent> eventsFor(ReviewCommand command) {
     if (command instanceof ReviewCommand.OpenReview openReview) {
       return opened(openReview);
@@ -22,6 +37,9 @@ public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJo
     }
     if (command instanceof ReviewCommand.SetAside setAside) {
       return List.of(new SetAsideEventMapper(context).of(setAside));
+    }
+    if (command instanceof ReviewCommand.SetAsideReview setAside) {
+      return setAside(setAside);
     }
     if (command instanceof ReviewCommand.PassOn passOn) {
       return List.of(passedOn(passOn));
@@ -48,12 +66,59 @@ public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJo
         journal.entries().stream()
             .filter(e -> e.event() instanceof ReviewEvent.ReviewOpened)
             .count();
+    String review = "review-" + (reviews + 1);
     events.add(
         new ReviewEvent.ReviewOpened(
-            "review-" + (reviews + 1),
-            openReview.type(),
-            openReview.agency(),
-            openReview.answers()));
+            review, openReview.type(), openReview.agency(), openReview.answers()));
+    for (String earlier :
+        new TreeSet<>(openReview.replaces().orElseGet(() -> givingWayTo(openReview)))) {
+      events.add(new ReviewEvent.ReviewSetAside(earlier, Optional.of(review), Map.of()));
+    }
+    return events;
+  }
+
+  /** While an older node is serving, the review opens and the earlier one is left to be ended. */
+  private Set<String> givingWayTo(ReviewCommand.OpenReview command) {
+    Optional<ReviewType> type = context.caller().framework().pathway(command.type());
+    if (type.isEmpty() || RollingUpgrade.refuses(ReviewEvent.ReviewSetAside.class, context.tx())) {
+      return Set.of();
+    }
+    Assessment assessment = context.data().cases().load(row, context.now()).assessment();
+    Facts facts =
+        assessment
+            .facts()
+            .with(FactsAnswered.byReferral(type.get(), context.caller().framework()))
+            .with(command.facts());
+    return assessment.reviews().stream()
+        .filter(earlier -> ReviewReplacement.givesWay(earlier, type.get(), facts))
+        .map(ReviewStatus::review)
+        .collect(Collectors.toSet());
+  }
+
+  /** The case details that were entered to open a mistaken review are withdrawn with it. */
+  private List<JournalEvent> setAside(ReviewCommand.SetAsideReview command) {
+    Value reason = new Value.Text(command.reason());
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(
+        new ReviewEvent.ReviewSetAside(
+            command.review(),
+            command.instead(),
+            command.reason().isBlank() ? Map.of() : Map.of("reason", reason)));
+    if (command.instead().isEmpty()) {
+      new CaseReferrals(journal.entries(), context.data().history().versions())
+          .factsThatOpened(command.review())
+          .ifPresent(
+              facts ->
+                  events.add(
+                      new CorrectionEvent.Corrected(
+                          facts.sequence(),
+                          CorrectionEvent.Corrected.WITHDRAWN,
+                          Map.of(
+                              CorrectionEvent.Corrected.WITHDRAWN,
+                              new Value.YesNo(true),
+                              "reason",
+                              reason))));
+    }
     return events;
   }
 }

@@ -299,4 +299,20 @@ public record PathwayQuestion(
     }
     return value.displayText();
   }
+
+  /** Returns a copy that need not be answered, with a hint that says why. */
+  public PathwayQuestion optional(String hint) {
+    return new PathwayQuestion(
+        field.withHint(hint),
+        Optional.empty(),
+        onlyFor,
+        onlyWhen,
+        mustBe,
+        each,
+        unlessAnswered,
+        prefill,
+        newlyRequired,
+        document,
+        replacedBy);
+  }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
-/** An event that opens a case or review, records its facts or sets the case aside. */
+/** An event that opens a case or review, records its facts or sets either aside. */
 public sealed interface ReviewEvent extends JournalEvent {
   /** A case was opened for an incident and its subjects. */
   @Stored("case-opened")
@@ -43,6 +43,19 @@ public sealed interface ReviewEvent extends JournalEvent {
   @Stored("case-set-aside")
   record CaseSetAside(Optional<String> instead, Map<String, Value> answers) implements ReviewEvent {
     public CaseSetAside {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * One review was ended early, and the rest of the case goes on. It is left out of the figures.
+   *
+   * @param instead the review that replaces it; empty if it was opened by mistake
+   */
+  @Stored("review-set-aside")
+  record ReviewSetAside(String review, Optional<String> instead, Map<String, Value> answers)
+      implements ReviewEvent {
+    public ReviewSetAside {
       answers = Map.copyOf(answers);
     }
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Field;
@@ -134,6 +135,11 @@ public record ReviewType(
   /** Returns the rules of the audit, if it is one. */
   public Optional<AuditRules> audit() {
     return matter.flatMap(MatterType::audit);
+  }
+
+  /** Whether the facts show that it is not for this case. */
+  public boolean excludes(Facts facts) {
+    return onlyWhen.filter(cases -> cases.evaluate(facts).answer() == Answer.NO).isPresent();
   }
 
   public boolean isMatter() {

@@ -23,6 +23,7 @@ import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -72,6 +73,30 @@ final class AnswerRedactor {
     this.startedReviews =
         assessment.reviews().stream().map(ReviewStatus::review).collect(Collectors.toSet());
     assessment.reviews().forEach(review -> read(review, assessment));
+    applyToEveryReferral();
+  }
+
+  /**
+   * Referrals belong to the case, so a paper that shares one shares them all. A reader whose own
+   * reviews withhold the referral gets none, and a review that was set aside withholds nothing.
+   */
+  private void applyToEveryReferral() {
+    List<ReviewStepKey> referrals =
+        startedReviews.stream().map(id -> new ReviewStepKey(id, Paper.REFERRAL)).toList();
+    if (referrals.stream().anyMatch(shared::contains)) {
+      shared.addAll(referrals);
+      referrals.forEach(hidden::remove);
+    } else if (!seesAll
+        && reader.reads(ReviewType.OF_CASE)
+        && referrals.stream()
+            .filter(key -> reader.reads(key.review()))
+            .allMatch(hidden::contains)) {
+      hidden.addAll(referrals);
+    } else {
+      assessment.reviews().stream()
+          .filter(ReviewStatus::isSetAside)
+          .forEach(review -> hidden.remove(new ReviewStepKey(review.review(), Paper.REFERRAL)));
+    }
   }
 
   private void read(ReviewStatus review, Assessment now) {

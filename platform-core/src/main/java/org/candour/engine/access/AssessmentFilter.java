@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meanings;
@@ -26,6 +27,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -173,6 +175,8 @@ record AssessmentFilter(
       return review;
     }
     Set<String> outcomes = reader.knownOutcomes(review);
+    Predicate<ReviewEnding> known =
+        ending -> ending.by().map(Step::id).map(outcomes::contains).orElse(true);
     List<StepStatus> steps = new ArrayList<>();
     List<Offer> offers = new ArrayList<>();
     for (StepStatus step : review.steps()) {
@@ -193,8 +197,8 @@ record AssessmentFilter(
         List.of(),
         steps,
         offers,
-        review.closed().filter(closed -> outcomes.contains(closed.by().id())),
-        review.ended().filter(ended -> outcomes.contains(ended.by().id())),
+        review.closed().filter(known),
+        review.ended().filter(known),
         List.of(),
         Map.of(),
         Set.of(),

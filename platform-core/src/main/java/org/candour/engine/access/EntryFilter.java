@@ -208,14 +208,9 @@ final class EntryFilter {
     return event.answers().isEmpty() ? Disclosure.WHOLE : Disclosure.REDACTED;
   }
 
-  /** The review that an entry belongs to, or {@link ReviewType#OF_CASE}. */
+  /** The review that an entry belongs to, or {@link ReviewType#OF_CASE}, as every referral does. */
   private static String reviewOf(JournalEvent event) {
-    if (event instanceof ReviewOpened opened) {
-      return opened.review();
-    }
-    if (event instanceof FurtherReferralEvent further) {
-      return further.review();
-    }
+
     if (event instanceof CommentEvent comment) {
       return comment.review();
     }
@@ -229,7 +224,11 @@ final class EntryFilter {
       return report.review();
     }
     Optional<String> review =
-        event instanceof FileAttached file ? file.review() : ReviewJournalIndex.reviewOf(event);
+        event instanceof FileAttached file
+            ? file.of().filter(key -> key.step().equals(Paper.REFERRAL)).isPresent()
+                ? Optional.empty()
+                : file.review()
+            : ReviewJournalIndex.reviewOf(event);
     return review.orElse(ReviewType.OF_CASE);
   }
 

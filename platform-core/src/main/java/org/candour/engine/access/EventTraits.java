@@ -275,6 +275,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ReviewEvent.CaseOpened.class, REVIEW, NO_TEXT, ORIGINAL);
     row(ReviewEvent.CasePassedOn.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.CaseSetAside.class, CASE_STATUS, CONFINED, ORIGINAL);
+    row(ReviewEvent.ReviewSetAside.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.FactsRecorded.class, REFERRAL, CONFINED, ORIGINAL);
     row(ReviewEvent.ReviewOpened.class, REFERRAL, SHARED_IN_MATTER, ORIGINAL);
     row(SamplingEvent.SampleDrawn.class, AUDITORS, NO_TEXT, ORIGINAL);

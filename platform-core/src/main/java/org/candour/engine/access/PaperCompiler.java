@@ -52,7 +52,7 @@ public record PaperCompiler(
   public List<PaperSource> sources(List<Framework> versions) {
     List<CaseReferral> referrals =
         paper.drawnFrom().contains(Paper.REFERRAL)
-            ? new CaseReferrals(journal.asOf(at), versions).of(review.review())
+            ? new CaseReferrals(journal.asOf(at), versions).all()
             : List.of();
     return Stream.concat(
             referrals.stream().map(this::ofReferral),
@@ -71,7 +71,7 @@ public record PaperCompiler(
     List<PaperSource.Line> lines = new ArrayList<>();
     for (CaseReferral.Answer answer : referral.quotable(review.type())) {
       Field field = answer.field();
-      if (!referral.openedReview()) {
+      if (!referral.opened(review)) {
         lines.add(
             new PaperSource.Line(field.label(), field.fullText(answer.value()), Optional.empty()));
       } else if (!isMerged(field.id())) {

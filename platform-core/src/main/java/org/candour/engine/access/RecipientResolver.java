@@ -21,9 +21,12 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewAgencies;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SetAsideReviews;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.AgencyStandIns;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Resolves a recipient named in the policy to the people to notify about a review. An agency
@@ -63,20 +66,34 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   }
 
   /**
-   * Returns the address in the referral, if the recipient is its referrer and no user stands for
+   * Returns the address in a referral, if the recipient is its referrer and no user stands for
    * them.
    */
   public Optional<String> referrerAddress(Owner recipient) {
-    if (!(recipient instanceof Owner.WhoeverReferred) || referrers().findAny().isPresent()) {
-      return Optional.empty();
-    }
-    return caseFile
-        .journal()
-        .asOf(whole.knownAt())
+    return openings()
+        .filter(
+            opening ->
+                recipient instanceof Owner.WhoeverReferred
+                    && referrers(opening).findAny().isEmpty())
+        .flatMap(opening -> Referrer.detail(opening.event().answers(), Referrer.EMAIL).stream())
+        .findFirst();
+  }
+
+  /** Returns the opening of the review, after those of any that it replaced. */
+  private Stream<KnownEntry> openings() {
+    Journal journal = caseFile.journal().asOf(whole.knownAt());
+    SetAsideReviews setAside = SetAsideReviews.in(journal);
+    return journal
         .activeEntries(ReviewOpened.class)
-        .filter(known -> ((ReviewOpened) known.event()).review().equals(review.review()))
-        .findFirst()
-        .flatMap(known -> Referrer.detail(known.event().answers(), Referrer.EMAIL));
+        .filter(
+            known ->
+                setAside
+                    .carriedOnBy(((ReviewOpened) known.event()).review())
+                    .equals(review.review()));
+  }
+
+  private static String agencyOf(KnownEntry opening) {
+    return ((ReviewOpened) opening.event()).agency();
   }
 
   /** Returns whether every agency must have its own holder of the post. */
@@ -110,7 +127,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
       return Stream.empty();
     }
     if (recipient instanceof Owner.WhoeverReferred) {
-      return referrers();
+      return openings().flatMap(this::referrers);
     }
     Optional<Set<String>> agencies = agencies(recipient, version.get());
     if (agencies.isPresent()) {
@@ -185,31 +202,23 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
    * Returns the referrer while they still represent their agency, otherwise the agency's
    * representatives.
    */
-  private Stream<PersonId> referrers() {
-    if (review.agency().isEmpty() && !review.type().isMatter()) {
+  private Stream<PersonId> referrers(KnownEntry opening) {
+    String agency = agencyOf(opening);
+    if (agency.isEmpty() && !review.type().isMatter()) {
       return Stream.empty(); // an unlisted organisation has no users
     }
     Authority authority = authority();
-    return caseFile
-        .journal()
-        .asOf(whole.knownAt())
-        .activeEntries(ReviewOpened.class)
-        .filter(known -> ((ReviewOpened) known.event()).review().equals(review.review()))
-        .flatMap(
-            known -> {
-              PersonId person = known.entry().metadata().by().person();
-              return authority.represents(person, review.agency())
-                      && !authority.isBusinessUnit(person)
-                  ? Stream.of(person)
-                  : representatives(review.agency());
-            });
+    PersonId person = opening.entry().metadata().by().person();
+    return authority.represents(person, agency) && !authority.isBusinessUnit(person)
+        ? Stream.of(person)
+        : representatives(agency);
   }
 
   /** Whether a notice is meant for this person, or for an agency that they speak for. */
   boolean includes(Owner recipient, PersonId person) {
     Authority authority = authority();
     if (recipient instanceof Owner.WhoeverReferred) {
-      return authority.represents(person, review.agency());
+      return openings().anyMatch(opening -> authority.represents(person, agencyOf(opening)));
     }
     return caseFile
         .frameworks()

@@ -85,9 +85,13 @@ public final class CaseJournalIndex {
     if (event instanceof FamilyEvent.SubjectRecorded subject) {
       subjectSequences.putIfAbsent(subject.member(), known.sequence());
     }
-    frameworks
-        .version(known.entry().metadata().framework())
-        .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
+    if (!(event instanceof ReviewOpened opened
+        && !reviews.isEmpty()
+        && SetAsideReviews.in(journal).isMistake(opened.review()))) {
+      frameworks
+          .version(known.entry().metadata().framework())
+          .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
+    }
     if (event instanceof CaseOpened opened) {
       reference = Optional.of(opened.reference());
       caseDuties = Optional.of(ReviewJournalIndex.ofCase(known));
@@ -132,6 +136,26 @@ public final class CaseJournalIndex {
 
   public Facts facts() {
     return asFacts;
+  }
+
+  /** Returns how a review ended, if it was replaced or opened by mistake. */
+  public Optional<ReviewEnding> setAside(String review, ReviewType type) {
+    if (reviews.size() < 2) {
+      return Optional.empty();
+    }
+    SetAsideReviews all = SetAsideReviews.in(journal);
+    String outcome =
+        all.successor(review)
+            .map(reviews::get)
+            .flatMap(
+                other ->
+                    frameworks
+                        .version(other.version())
+                        .flatMap(version -> version.pathway(other.type())))
+            .map(other -> "Replaced by “" + other.name() + "”")
+            .orElse("Opened by mistake");
+    return Optional.ofNullable(all.entries().get(review))
+        .map(entry -> new ReviewEnding(Optional.empty(), outcome, type.rule(), entry.happened()));
   }
 
   public DelayHistory delays(String review) {

@@ -10,11 +10,11 @@ import org.candour.domain.time.EventTime;
 /**
  * Records that a review has ended.
  *
- * @param by the step that ended it
- * @param outcome the label of that step's outcome
+ * @param by the step that ended it; empty if it was set aside
+ * @param outcome the label of that step's outcome, or why it was set aside
  * @param rule the rule under which it ends the review
  */
-public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
+public record ReviewEnding(Optional<Step> by, String outcome, Rule rule, EventTime when) {
 
   /** Returns the ending by the last completed step, or empty if any step is outstanding. */
   public static Optional<ReviewEnding> byLastStep(List<StepStatus> steps) {
@@ -37,7 +37,10 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
         .map(
             when ->
                 new ReviewEnding(
-                    step.step(), step.outcomeLabel().orElse(""), step.step().rule(), when));
+                    Optional.of(step.step()),
+                    step.outcomeLabel().orElse(""),
+                    step.step().rule(),
+                    when));
   }
 
   private static ReviewEnding later(ReviewEnding reviewEnding, ReviewEnding next) {
@@ -49,25 +52,29 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
    * review.
    */
   public boolean stillAllows(Step step) {
-    return step.guard().evenWhenClosed()
-        || step.id().equals(by.id())
-        || (step instanceof Step.Endorsement endorsement && endorsement.of().equals(by.id()));
+    return by.map(Step::id)
+        .filter(
+            last ->
+                step.guard().evenWhenClosed()
+                    || step.id().equals(last)
+                    || (step instanceof Step.Endorsement endorsement
+                        && endorsement.of().equals(last)))
+        .isPresent();
+  }
+
+  /** Says when and how it ended, to follow "the review". */
+  public String displayText() {
+    return "ended on "
+        + when.displayText()
+        + by.map(step -> " with the outcome “" + outcome + "” (" + step.name() + ")")
+            .orElse(". " + outcome)
+        + ".";
   }
 
   /** Builds the refusal for something that is no longer possible. */
   public Reason reason(String subject) {
-    return Reason.of(
-            rule,
-            "step",
-            "“"
-                + subject
-                + "” is no longer needed: the review ended on "
-                + when.displayText()
-                + " with the outcome “"
-                + outcome
-                + "” ("
-                + by.name()
-                + ").")
+    String message = "“" + subject + "” is no longer needed: the review " + displayText();
+    return (by.isPresent() ? Reason.of(rule, "step", message) : Reason.integrity("step", message))
         .withRemedy("If the review should not have ended, correct the entry that ended it.");
   }
 }

@@ -65,6 +65,11 @@ public record ReviewStatus(
     return Delay.open(delays);
   }
 
+  /** Whether it was replaced by another review, or opened by mistake. */
+  public boolean isSetAside() {
+    return closed.filter(ending -> ending.by().isEmpty()).isPresent();
+  }
+
   /** Whether it is a review with work outstanding. */
   public boolean canBeDelayed() {
     return !type.isOfCase()

@@ -147,7 +147,7 @@ public final class StepReader {
     boolean requested =
         overtakingDecision(duty)
             .map(StepStatus::step)
-            .or(() -> closed.map(ReviewEnding::by))
+            .or(() -> closed.flatMap(ReviewEnding::by))
             .filter(ending -> !type.precedes(ending.id(), duty.id()) && wasRequested(duty))
             .isPresent();
     StepStatus underlying = requested ? whileOpen(duty) : status;
@@ -268,7 +268,7 @@ public final class StepReader {
         .map(
             stepStatus ->
                 new ReviewEnding(
-                    step,
+                    Optional.of(step),
                     stepStatus.outcomeLabel().orElse(""),
                     rule(step, stepStatus),
                     stepStatus.since().orElseThrow()));

@@ -145,7 +145,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
         .flatMap(
             f ->
                 Optional.ofNullable(f.reviews().get(review.type()))
-                    .map(t -> read(index, review, f, t, Optional.empty())));
+                    .map(t -> read(index, review, f, t, index.setAside(review.id(), t))));
   }
 
   /** Assesses the case's own duties. The case closes with its last review, once all have closed. */
@@ -154,9 +154,10 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     if (reviews.stream().anyMatch(review -> review.type().isMatter())) {
       return Optional.empty();
     }
-    List<ReviewEnding> closed = reviews.stream().flatMap(r -> r.closed().stream()).toList();
+    List<ReviewStatus> standing = reviews.stream().filter(review -> !review.isSetAside()).toList();
+    List<ReviewEnding> closed = standing.stream().flatMap(r -> r.closed().stream()).toList();
     Optional<ReviewEnding> last =
-        closed.size() < reviews.size()
+        closed.size() < standing.size()
             ? Optional.empty()
             : closed.stream()
                 .max(Comparator.comparing(reviewEnding -> reviewEnding.when().start()));

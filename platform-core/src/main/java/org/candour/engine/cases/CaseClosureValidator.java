@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -32,6 +33,7 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseClosure;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.ValidationResult;
 
@@ -133,7 +135,9 @@ final class CaseClosureValidator {
                             + LondonTime.format(day)
                             + ".")));
     requireReasonIfDecided(
-        "Tell them, and the other area, before you close the case.", context, result);
+        context.assessment().reviews(),
+        "Tell them, and the other area, before you close the case.",
+        result);
   }
 
   private static void setAside(
@@ -158,19 +162,21 @@ final class CaseClosureValidator {
               .withRemedy("Enter the reference of the other case, or leave it blank."));
     }
     requireReasonIfDecided(
-        "If the decision belongs to another case, record it there first.", context, result);
+        context.assessment().reviews(),
+        "If the decision belongs to another case, record it there first.",
+        result);
   }
 
-  private static void requireReasonIfDecided(
-      String remedy, CaseContext context, ValidationResult result) {
-    context.assessment().reviews().stream()
+  static void requireReasonIfDecided(
+      List<ReviewStatus> reviews, String remedy, ValidationResult result) {
+    reviews.stream()
         .flatMap(review -> review.steps().stream())
         .filter(step -> step.step() instanceof Step.Decision)
         .filter(step -> step.state() == StepStatus.State.MET)
         .forEach(step -> result.addViolation(decided(step).withRemedy(remedy)));
   }
 
-  private static boolean hasText(Map<String, Value> answers, String key) {
+  static boolean hasText(Map<String, Value> answers, String key) {
     return answers.get(key) instanceof Value.Text text && !text.text().isBlank();
   }
 

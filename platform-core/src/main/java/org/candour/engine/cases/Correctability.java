@@ -117,6 +117,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ReviewEvent.CasePassedOn.class,
           ReviewEvent.CaseSetAside.class,
           ReviewEvent.FactsRecorded.class,
+          ReviewEvent.ReviewSetAside.class,
           ReviewOpened.class,
           ScrutinyEvent.ChallengeAnswered.class,
           ScrutinyEvent.ScrutinyNoted.class);
@@ -243,7 +244,10 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           Reason.integrity(
                   "field",
                   "You cannot withdraw a correction, or the entry that opened a case or review.")
-              .withRemedy("Make a further correction instead."));
+              .withRemedy(
+                  event instanceof CaseOpened || event instanceof ReviewOpened
+                      ? "Close it under Manage case instead."
+                      : "Make a further correction instead."));
     }
     if (event instanceof ValuesErased) {
       return Optional.of(

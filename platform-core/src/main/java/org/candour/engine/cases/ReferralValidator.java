@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Referrer;
@@ -26,6 +27,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.validation.FactsAnswered;
 import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
@@ -69,8 +72,14 @@ public final class ReferralValidator {
     result.addViolation(
         new DisagreementBlocks(context.assessment().reviews(), context.assessment().facts())
             .against(type.id(), type.name()));
+    CaseReferrals earlier =
+        new CaseReferrals(context.caseFile().journal(), context.caseFile().frameworks().versions());
     AnswerSetValidator.validate(
-        type.referral().questions(), "", answers, context.assessment().facts(), result);
+        earlier.stillToAsk(type.referral().questions()),
+        "",
+        answers,
+        context.assessment().facts(),
+        result);
     ReviewStatus.tests(type, context.assessment().facts())
         .forEach(t -> result.recordFinding(t.test().rule(), t.finding()));
   }
@@ -142,8 +151,14 @@ public final class ReferralValidator {
 
   private static void checkTypeApplies(
       ReviewType type, CaseContext context, ValidationResult result) {
+    // What the referrer says outweighs what the referral would state for them.
+    Map<String, Value> said = new HashMap<>();
+    context.proposal().events().stream()
+        .filter(ReviewEvent.FactsRecorded.class::isInstance)
+        .forEach(facts -> said.putAll(facts.answers()));
+    said.keySet().retainAll(FactsAnswered.byReferral(type, context.framework()).keySet());
     type.onlyWhen()
-        .map(c -> c.evaluate(context.assessment().facts()))
+        .map(c -> c.evaluate(context.assessment().facts().with(said)))
         .filter(f -> f.answer() != Answer.YES)
         .ifPresent(f -> result.addViolation(notApplicable(type, f)));
   }

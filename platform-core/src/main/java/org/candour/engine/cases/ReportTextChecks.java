@@ -211,8 +211,8 @@ public final class ReportTextChecks {
             framework,
             assessment.facts(),
             assessment.review(review.review()).orElse(review),
-            journal,
-            new CaseReferrals(journal, caseFile.frameworks().versions()).of(review.review()));
+            new CaseReferrals(journal, caseFile.frameworks().versions()),
+            true);
     RestrictedContent restricted = RestrictedContent.in(journal);
     Map<String, Set<Source>> copied = new HashMap<>();
     for (ReportTemplate.Section section : template.sections()) {

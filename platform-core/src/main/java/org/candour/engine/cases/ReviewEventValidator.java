@@ -24,6 +24,8 @@ final class ReviewEventValidator {
       validateFacts(factsRecorded.answers(), context, result);
     } else if (event instanceof ReviewOpened reviewOpened) {
       ReferralValidator.validate(reviewOpened, context, result);
+    } else if (event instanceof ReviewEvent.ReviewSetAside setAside) {
+      ReviewReplacement.validate(setAside, context, result);
     } else if (event instanceof CaseOpened) {
       validateOpening(context, result);
     } else {

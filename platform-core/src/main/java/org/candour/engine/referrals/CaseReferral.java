@@ -19,6 +19,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.KnownEntry;
 
@@ -70,9 +71,31 @@ public record CaseReferral(
     return entry.event() instanceof NoteEvent;
   }
 
-  /** A note belongs to the whole case. */
-  public boolean belongsTo(String reviewId) {
-    return isNote() || review.equals(reviewId);
+  public boolean opened(ReviewStatus status) {
+    return openedReview() && review.equals(status.review());
+  }
+
+  /** Whether it has any answer besides who sent it. */
+  boolean saysAnything() {
+    return formFields()
+        .anyMatch(
+            field -> answers.get(field.id()) != null && !framework.facts().containsKey(field.id()));
+  }
+
+  /** Whether it answers a question, which another type of review may word differently. */
+  boolean answers(Field question) {
+    return formFields()
+        .filter(own -> asksTheSame(own, question))
+        .anyMatch(
+            own ->
+                !(answers.getOrDefault(own.id(), new Value.NotKnown()) instanceof Value.NotKnown));
+  }
+
+  /** Whether two forms' questions are the same, or ask for the same kind of account. */
+  public static boolean asksTheSame(Field one, Field other) {
+    return ACCOUNTS.contains(one.meaning())
+        ? one.meaning() == other.meaning()
+        : one.id().equals(other.id()) && one.label().equals(other.label());
   }
 
   /**
@@ -113,7 +136,7 @@ public record CaseReferral(
    * Returns the answers that papers and reports may quote, which leaves out the details of the
    * referrer and the family.
    *
-   * @param current the type of its review, under the policy that now applies to it
+   * @param current the type of the review that quotes it, under the policy that now applies
    */
   public List<Answer> quotable(ReviewType current) {
     Map<String, Value> given = new HashMap<>(openedReview() ? Map.of() : facts());
@@ -134,7 +157,10 @@ public record CaseReferral(
   public Stream<Field> questions(ReviewType current) {
     return Stream.concat(
         askedOnAcceptance().stream(),
-        fields(openedReview() ? current : framework.pathway(type).orElse(current)));
+        fields(
+            openedReview() && current.id().equals(type)
+                ? current
+                : framework.pathway(type).orElse(current)));
   }
 
   /** Returns the questions that were answered when it was accepted, such as which area leads. */

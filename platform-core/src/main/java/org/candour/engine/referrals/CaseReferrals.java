@@ -12,11 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.assessment.SetAsideReviews;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.Journal;
@@ -30,6 +32,19 @@ import org.candour.engine.validation.KnownEntry;
 public record CaseReferrals(Journal journal, List<Framework> versions) {
   /** Returns them in the order they joined the case, without any that was withdrawn. */
   public List<CaseReferral> all() {
+    List<CaseReferral> recorded = recorded();
+    SetAsideReviews setAside = SetAsideReviews.in(journal);
+    return recorded.stream()
+        .filter(
+            referral ->
+                referral == recorded.get(0)
+                    || !referral.openedReview()
+                    || (referral.saysAnything() && !setAside.isMistake(referral.review())))
+        .toList();
+  }
+
+  /** Includes a later review's opening that only relied on the referrals before it. */
+  private List<CaseReferral> recorded() {
     List<CaseReferral> all = new ArrayList<>();
     List<KnownEntry> known = journal.known();
     for (int index = 0; index < known.size(); index++) {
@@ -73,12 +88,36 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
     return all;
   }
 
-  public List<CaseReferral> of(String review) {
-    return all().stream().filter(referral -> referral.belongsTo(review)).toList();
+  /** Returns those that were filed under one review, which are all that older reports quote. */
+  public List<CaseReferral> filedUnder(String review) {
+    return recorded().stream()
+        .filter(referral -> referral.isNote() || referral.review().equals(review))
+        .toList();
+  }
+
+  /** Makes each question optional that one of the referrals has answered. */
+  public List<PathwayQuestion> stillToAsk(List<PathwayQuestion> questions) {
+    List<CaseReferral> all = all();
+    return questions.stream()
+        .map(
+            question ->
+                all.stream()
+                    .filter(
+                        referral ->
+                            question.mustBe().isEmpty() && referral.answers(question.field()))
+                    .findFirst()
+                    .map(
+                        referral ->
+                            question.optional(
+                                "The referral from "
+                                    + referral.from()
+                                    + " has answered this. Add only what is new."))
+                    .orElse(question))
+        .toList();
   }
 
   public Optional<CaseReferral> find(long sequence) {
-    return all().stream()
+    return recorded().stream()
         .filter(
             referral ->
                 referral.sequence() == sequence
@@ -86,6 +125,20 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
                         .acceptance()
                         .filter(opening -> opening.sequence() == sequence)
                         .isPresent())
+        .findFirst();
+  }
+
+  /** Returns the entry of case details that came with the opening of a review, unless withdrawn. */
+  public Optional<KnownEntry> factsThatOpened(String review) {
+    List<KnownEntry> known = journal.known();
+    return IntStream.range(1, known.size())
+        .filter(
+            at ->
+                known.get(at).event() instanceof ReviewEvent.ReviewOpened opened
+                    && opened.review().equals(review)
+                    && isWith(at, at - 1, ReviewEvent.FactsRecorded.class))
+        .mapToObj(at -> known.get(at - 1))
+        .filter(KnownEntry::isActive)
         .findFirst();
   }
 

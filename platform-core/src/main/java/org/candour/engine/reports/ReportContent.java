@@ -37,8 +37,8 @@ public record ReportContent(
             framework,
             assessment.facts(),
             review,
-            journal,
-            new CaseReferrals(journal, caseFile.frameworks().versions()).of(review.review())),
+            new CaseReferrals(journal, caseFile.frameworks().versions()),
+            true),
         assessment.plan());
   }
 

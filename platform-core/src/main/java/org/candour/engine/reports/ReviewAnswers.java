@@ -19,16 +19,38 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
-/** The answers that a journal holds for one review, with corrections applied. */
+/**
+ * The answers that a journal holds for one review, with corrections applied.
+ *
+ * @param wholeCase false for a report that was submitted when it quoted only its own review's
+ *     referrals
+ */
 public record ReviewAnswers(
     Framework framework,
     Facts facts,
     ReviewStatus review,
     Journal journal,
-    List<CaseReferral> referrals) {
+    List<CaseReferral> referrals,
+    boolean wholeCase) {
+
+  public ReviewAnswers(
+      Framework framework,
+      Facts facts,
+      ReviewStatus review,
+      CaseReferrals referrals,
+      boolean wholeCase) {
+    this(
+        framework,
+        facts,
+        review,
+        referrals.journal(),
+        wholeCase ? referrals.all() : referrals.filedUnder(review.review()),
+        wholeCase);
+  }
 
   /**
    * Returns every answer that the review's report may quote: the referral's, then each step's up to
@@ -63,12 +85,28 @@ public record ReviewAnswers(
                     .stream()
                     .map(value -> new ReviewAnswer(fact, value, ReviewAnswer.Origin.FACT, "", 0)),
                 referrals.stream()
-                    .filter(referral -> !referral.openedReview())
+                    .filter(referral -> !referral.opened(review))
                     .flatMap(this::ofReferral)
                     .filter(ReviewAnswer::isNarrative));
     return given.filter(
         answer ->
-            answer.field().id().equals(id) && answer.origin() != ReviewAnswer.Origin.REFERRAL_NOTE);
+            answer.origin() != ReviewAnswer.Origin.REFERRAL_NOTE
+                && (answer.field().id().equals(id) || answersInOtherWords(answer, id)));
+  }
+
+  /** Whether a referral for another type of review gives what this one's form asks for. */
+  private boolean answersInOtherWords(ReviewAnswer answer, String id) {
+    ReviewType.Referral form = review.type().referral();
+    List<Field> asked =
+        Stream.concat(
+                form.questions().stream().map(PathwayQuestion::field),
+                form.facts().stream().map(framework.facts()::get))
+            .toList();
+    return wholeCase
+        && answer.origin() == ReviewAnswer.Origin.REFERRAL
+        && asked.stream().noneMatch(own -> own.id().equals(answer.field().id()))
+        && asked.stream()
+            .anyMatch(own -> own.id().equals(id) && CaseReferral.asksTheSame(own, answer.field()));
   }
 
   /** Returns the answers that a section is drafted from. */

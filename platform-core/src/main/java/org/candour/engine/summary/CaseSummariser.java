@@ -48,10 +48,12 @@ public final class CaseSummariser {
     this.conduct = new ReviewFiguresCalculator(caseFile, assessment.knownAt()).of(assessment);
   }
 
-  /** A case that was opened by mistake has no reviews. */
+  /** A case that was opened by mistake has no reviews, and one that was set aside is left out. */
   public CaseSummary summarise(String caseId) {
     List<ReviewStatus> reviews =
-        assessment.mistake().isPresent() ? List.of() : assessment.reviews();
+        assessment.mistake().isPresent()
+            ? List.of()
+            : assessment.reviews().stream().filter(review -> !review.isSetAside()).toList();
     Map<String, ActionSummary> actions = plan.actions();
     return new CaseSummary(
         reviews.stream().map(review -> summary(caseId, review, actions)).toList(),

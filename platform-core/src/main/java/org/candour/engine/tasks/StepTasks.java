@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.StatutoryReview;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.StatutoryNotices;
@@ -27,7 +24,6 @@ import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.participants.PendingTask;
-import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
@@ -46,10 +42,7 @@ record StepTasks(
     MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
     List<Task> tasks = new ArrayList<>();
     for (StepStatus status : review.steps()) {
-      if (status.isDone()
-          || isAtWill(status)
-          || hasNoProgressToReport(status)
-          || isDecidedElsewhere(status)) {
+      if (status.isDone() || isAtWill(status) || hasNoProgressToReport(status)) {
         continue;
       }
       if (status.asksMembers() && meetings.meeting(status).isEmpty()) {
@@ -195,30 +188,6 @@ record StepTasks(
                         Task.Kind.CONFIRM_DETAILS,
                         TaskOwner.BUSINESS_UNIT,
                         "Confirm whether this applies: " + status.step().name()));
-  }
-
-  /**
-   * Whether a review of another type has since decided on the statutory review that this step would
-   * decide on. A deadline or a booked meeting keeps the task, because someone expects the decision.
-   */
-  private boolean isDecidedElsewhere(StepStatus status) {
-    Set<StatutoryReview> question = reviewsDecidedOn(status.step());
-    return !question.isEmpty()
-        && status.step().limits().isEmpty()
-        && status.planned().isEmpty()
-        && assessment.reviews().stream()
-            .filter(other -> !other.type().id().equals(review.type().id()))
-            .flatMap(other -> ReviewOutcome.of(other).stream())
-            .filter(outcome -> !outcome.decided().last().isBefore(review.opened().start()))
-            .anyMatch(outcome -> reviewsDecidedOn(outcome.decision().step()).containsAll(question));
-  }
-
-  private static Set<StatutoryReview> reviewsDecidedOn(Step step) {
-    return step instanceof Step.Decision decision
-        ? decision.options().stream()
-            .flatMap(option -> option.leadsTo().stream())
-            .collect(Collectors.toSet())
-        : Set.of();
   }
 
   /** In a matter, a duty that can be recorded at any time and has no date is only a link. */

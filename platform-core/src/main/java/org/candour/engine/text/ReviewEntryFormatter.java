@@ -30,6 +30,14 @@ record ReviewEntryFormatter(CaseNames names) {
           caseSetAside.instead().map(other -> "The correct case is " + other + ".").stream()
               .toArray(String[]::new));
     }
+    if (event instanceof ReviewEvent.ReviewSetAside ended) {
+      return EntryText.of(
+          "Review ended: " + typeOf(ended.review()),
+          ended
+              .instead()
+              .map(other -> "Replaced by “" + typeOf(other) + "”.")
+              .orElse("Opened by mistake."));
+    }
     if (event instanceof ReviewEvent.CasePassedOn passedOn) {
       return EntryText.of(
           "Passed to another area", "Agreed on " + LondonTime.format(passedOn.agreed()) + ".");
@@ -60,5 +68,9 @@ record ReviewEntryFormatter(CaseNames names) {
         .or(() -> Optional.ofNullable(names.framework().reviews().get(reviewOpened.type())))
         .map(ReviewType::name)
         .orElse(reviewOpened.type());
+  }
+
+  private String typeOf(String review) {
+    return names.review(review).map(status -> status.type().name()).orElse("another review");
   }
 }

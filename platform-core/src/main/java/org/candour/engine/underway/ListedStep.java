@@ -88,7 +88,10 @@ public record ListedStep(
             .filter(
                 ending ->
                     !ending.stillAllows(step)
-                        && review.type().precedes(ending.by().id(), step.id()))
+                        && ending
+                            .by()
+                            .filter(last -> review.type().precedes(last.id(), step.id()))
+                            .isPresent())
             .isPresent();
   }
 

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
@@ -11,6 +13,7 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.ReviewType;
 
 /**
  * Extracts the case facts from an entry's answers. A question with the same id as a fact sets that
@@ -22,6 +25,9 @@ public final class FactsAnswered {
   /** Returns the facts by id. Answers that are not valid for the fact's own field are left out. */
   public static Map<String, Value> in(JournalEvent event, Framework framework) {
     Map<String, Value> facts = new HashMap<>();
+    if (event instanceof ReviewOpened opened) {
+      framework.pathway(opened.type()).ifPresent(type -> facts.putAll(byReferral(type, framework)));
+    }
     if (hasQuestions(event)) {
       event
           .answers()
@@ -32,6 +38,21 @@ public final class FactsAnswered {
                   facts.put(id, value);
                 }
               });
+    }
+    return facts;
+  }
+
+  /** Returns the facts that a referral states without asking, because it allows only one answer. */
+  public static Map<String, Value> byReferral(ReviewType type, Framework framework) {
+    Map<String, Value> facts = new HashMap<>();
+    for (PathwayQuestion question : type.referral().questions()) {
+      Field field = question.field();
+      if (!question.isAsked()
+          && field.kind() == FieldKind.YES_NO
+          && question.mustBe().size() == 1
+          && framework.facts().containsKey(field.id())) {
+        facts.put(field.id(), new Value.YesNo(question.mustBe().contains("yes")));
+      }
     }
     return facts;
   }

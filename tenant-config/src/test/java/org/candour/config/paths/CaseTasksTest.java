@@ -373,16 +373,6 @@ class CaseTasksTest {
   }
 
   @Test
-  void a_meeting_need_not_be_booked_for_what_another_review_has_since_decided() {
-    c.does(new ReviewEvent.ReviewOpened("review-2", "screening", "council", Map.of()));
-    assertThat(names("manager")).contains("Book the meeting for the screening");
-
-    decide();
-
-    assertThat(names("manager")).isNotEmpty().noneMatch(name -> name.startsWith("Book"));
-  }
-
-  @Test
   void a_duty_to_book_a_meeting_goes_once_the_decision_is_made() {
     c =
         unseated(

@@ -51,7 +51,7 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
       options.add(
           new OptionCard(
               "Open another review",
-              "Start a different type of review about the same person.",
+              "Start a different type of review, beside this one or in its place.",
               base + "/reviews/open"));
     }
     if (LinkedCase.canUnlink(view)) {
@@ -76,7 +76,9 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
     if (!head.setAside().isEmpty()) {
       options.add(
           new OptionCard(
-              "Close this " + noun,
+              "Close this "
+                  + noun
+                  + (view.assessment().reviews().size() > 1 ? ", or one review" : ""),
               "Use this if it was opened by mistake"
                   + (head.identity().matter() ? "" : " or passed to another area")
                   + ". Its history is kept.",

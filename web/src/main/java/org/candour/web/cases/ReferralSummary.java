@@ -28,7 +28,7 @@ public record ReferralSummary(
   private static final int LONGEST = 600;
 
   public static List<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
-    return view.referrals().of(review.review()).stream()
+    return view.referrals().all().stream()
         .map(referral -> of(referral, Incident.account(view, review, referral), base))
         .toList();
   }

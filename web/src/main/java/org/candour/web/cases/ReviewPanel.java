@@ -88,7 +88,7 @@ public record ReviewPanel(
             .toList(),
         review
             .closed()
-            .map(ReviewPanel::ended)
+            .map(closed -> "This review " + closed.displayText())
             .or(() -> review.ended().map(ReviewPanel::done))
             .orElse(""),
         ReasonView.of(review.prohibited()),
@@ -120,20 +120,10 @@ public record ReviewPanel(
 
   private static String done(ReviewEnding last) {
     return "All tasks in this review are complete. The last was “"
-        + last.by().doneName()
+        + last.by().orElseThrow().doneName()
         + "”, on "
         + last.when().displayText()
         + ".";
-  }
-
-  private static String ended(ReviewEnding closed) {
-    return "This review ended on "
-        + closed.when().displayText()
-        + " with “"
-        + closed.outcome()
-        + "” ("
-        + closed.by().name()
-        + ").";
   }
 
   private static Steps steps(ReviewStatus review, CaseView view) {

@@ -115,6 +115,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReviewEvent.CasePassedOn.class,
                   new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  ReviewEvent.ReviewSetAside.class,
+                  new Fallback(JANUARY_2, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
                   RetentionEvent.HoldPlaced.class,
                   new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
               Map.entry(

@@ -33,6 +33,7 @@ import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.SealedTypes;
@@ -152,6 +153,7 @@ public final class JournalFormat {
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
+            .addMixIn(ReviewCommand.OpenReview.class, OpenReviewMixin.class)
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
@@ -322,6 +324,12 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, Value> answers();
+  }
+
+  /** Omits an absent choice, to match requests serialised before the field existed. */
+  interface OpenReviewMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Set<String>> replaces();
   }
 
   /** Omits an absent family, to match requests serialised before the field existed. */

@@ -376,7 +376,7 @@ record CaseFrontSheet(
   private Stream<CaseReferral> referrals() {
     return new CaseReferrals(
             Journal.of(view.withoutRestricted().history()).asOf(made), view.frameworks().versions())
-        .of(review.review()).stream().filter(referral -> partOf(referral.entry()).isPresent());
+        .all().stream().filter(referral -> partOf(referral.entry()).isPresent());
   }
 
   private Optional<Line> account(CaseReferral referral, List<KnownEntry> entries) {

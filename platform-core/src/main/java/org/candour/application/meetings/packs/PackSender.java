@@ -36,6 +36,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.validation.Authority;
 
@@ -117,7 +118,8 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
         new PackedEntries(
             task.row().id(),
             loaded.assessment().review(task.review()).orElseThrow(),
-            loaded.journal().entries(),
+            new CaseReferrals(
+                loaded.journal().entries(), loaded.caseFile().frameworks().versions()),
             packedKeys().collect(Collectors.toSet()));
     Map<String, Boolean> answers = new HashMap<>();
     for (PathwayQuestion question : questions(task)) {

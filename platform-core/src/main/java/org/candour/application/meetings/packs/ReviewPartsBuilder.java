@@ -13,7 +13,6 @@ import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
-import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewType;
@@ -58,7 +57,12 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();
     files.stream()
-        .filter(file -> file.of().map(ReviewStepKey::review).map(this::isThisReview).orElse(true))
+        .filter(
+            file ->
+                file.of()
+                    .filter(
+                        key -> !key.step().equals(Paper.REFERRAL) && !isThisReview(key.review()))
+                    .isEmpty())
         .flatMap(file -> file(file).stream())
         .map(
             part ->

@@ -57,13 +57,9 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
             ways.add(how);
           }
         };
-    if (record.review().agency().isEmpty()) {
-      contributed.put(
-          record.view().referrerName(record.review()),
-          new ArrayList<>(List.of("Made the referral")));
-    } else {
-      add.accept(record.review().agency(), "Made the referral");
-    }
+    List<String> referrers = record.referrers();
+    String referred = referrers.size() == 1 ? "Made the referral" : "Made a referral";
+    referrers.forEach(name -> contributed.put(name, new ArrayList<>(List.of(referred))));
     List<StepStatus> steps = record.review().steps().stream().filter(included).toList();
     for (StepStatus step : steps) {
       if (step.step() instanceof Step.Obligation duty

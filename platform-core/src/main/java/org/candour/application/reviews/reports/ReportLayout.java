@@ -45,6 +45,11 @@ enum ReportLayout {
     return number(status) >= FIRST_CONCISE;
   }
 
+  /** Whether it quotes and credits every referral in the case. */
+  static boolean hasEveryReferral(ReportStatus status) {
+    return number(status) >= FIRST_CONCISE;
+  }
+
   /** Whether the table of subjects alone says which of them died. */
   static boolean tabulatesDeaths(ReportStatus status) {
     return number(status) >= FIRST_TABULATING_DEATHS;

@@ -52,7 +52,12 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     ReportTextChecks checks = new ReportTextChecks(opened.caseFile(), review);
     UncheckedText unchecked = new UncheckedText(checks.outstanding(), checks.recordVersion());
     List<ReportSection> current =
-        sections(ReviewRecord.current(view, review), template, status, layout, unchecked);
+        sections(
+            new ReviewRecord(view, review, Long.MAX_VALUE, ReportLayout.hasEveryReferral(status)),
+            template,
+            status,
+            layout,
+            unchecked);
     List<ReportSection> shown =
         status
             .fixedVersion()
@@ -114,7 +119,11 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     .map(
                         template ->
                             sections(
-                                new ReviewRecord(view, review, submission.sequence()),
+                                new ReviewRecord(
+                                    view,
+                                    review,
+                                    submission.sequence(),
+                                    ReportLayout.hasEveryReferral(status)),
                                 template,
                                 status,
                                 ReportLayout.of(submission),

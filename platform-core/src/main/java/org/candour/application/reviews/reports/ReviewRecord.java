@@ -49,8 +49,9 @@ public final class ReviewRecord {
    * Reads a review as it was at an entry.
    *
    * @param view the case as assessed at that entry
+   * @param wholeCase whether it has the referrals of the case's other reviews
    */
-  ReviewRecord(CaseView view, ReviewStatus review, long lastEntry) {
+  ReviewRecord(CaseView view, ReviewStatus review, long lastEntry, boolean wholeCase) {
     this.view = view;
     this.review = review;
     List<JournalEntry> recorded =
@@ -66,17 +67,30 @@ public final class ReviewRecord {
             view.framework(),
             view.assessment().facts(),
             review,
-            journal,
-            new CaseReferrals(journal, view.frameworks().versions()).of(review.review()));
+            new CaseReferrals(journal, view.frameworks().versions()),
+            wholeCase);
   }
 
   /** Reads a review as it is now. */
   public static ReviewRecord current(CaseView view, ReviewStatus review) {
-    return new ReviewRecord(view, review, Long.MAX_VALUE);
+    return new ReviewRecord(view, review, Long.MAX_VALUE, true);
   }
 
   CaseView view() {
     return view;
+  }
+
+  /** Names each agency that referred the case, or the organisation if it is not listed. */
+  List<String> referrers() {
+    if (!answers.wholeCase() || answers.referrals().isEmpty()) {
+      return List.of(view.referrerName(review));
+    }
+    return answers.referrals().stream()
+        .map(
+            referral ->
+                referral.agency().isEmpty() ? referral.from() : agencyName(referral.agency()))
+        .distinct()
+        .toList();
   }
 
   Family family() {

@@ -137,6 +137,7 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.CasePassedOn;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
@@ -360,6 +361,7 @@ class JournalFormatTest {
             "r1", DelayKind.INQUEST, LocalDate.of(2026, 3, 2), LocalDate.of(2026, 3, 2), ANSWERS),
         new DelayEvent.DelayEnded("r1", LocalDate.of(2026, 3, 2)),
         new CaseSetAside(Optional.of("NS-2026-0001"), ANSWERS),
+        new ReviewEvent.ReviewSetAside("review-1", Optional.of("review-2"), ANSWERS),
         new GoesByVersion(3, Set.of("review-1")),
         new FileEvent.FileAttached(
             Optional.of("review-1"), Optional.of("returns"), Optional.of("police"), FILE, ANSWERS),

@@ -8,11 +8,16 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
@@ -26,15 +31,14 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/** Closes a case that was opened by mistake or passed to another area, after a preview. */
+/**
+ * Closes a case that was opened by mistake or passed on, or one of its reviews, after a preview.
+ */
 @Path("p/{partnership}/cases/{reference}/set-aside")
 @Controller
 @RequestScoped
 public class SetAsideController extends AbstractController {
   private static final String PASSED_ON = "passed-on";
-  private static final Control<String> CAUSE =
-      Control.choice("cause", List.of("mistake", PASSED_ON), "Select why you are closing the case")
-          .onlyIf(data -> !data.text("cause").isEmpty());
   private static final Control<String> AREA =
       Control.text("area", "The name of the area", 200)
           .required("Enter the name of the other area")
@@ -47,21 +51,31 @@ public class SetAsideController extends AbstractController {
           .required("Enter the date of agreement")
           .onlyIf(SetAsideController::isPassedOn);
   private static final Control<String> INSTEAD =
-      Control.text("instead", "The reference", 200).onlyIf(data -> !isPassedOn(data));
+      Control.text("instead", "The reference", 200).onlyIf(SetAsideController::isMistakenCase);
+  private static final Control<String> REVIEW_REASON =
+      Control.narrative("review-reason", "The reason")
+          .required("Enter why the review is ending")
+          .onlyIf(SetAsideController::isOneReview);
   private static final Control<String> REASON =
       Control.narrative("reason", "The reason")
           .required("Enter why the case was opened by mistake")
-          .onlyIf(data -> !isPassedOn(data));
+          .onlyIf(SetAsideController::isMistakenCase);
 
   @Inject CaseService caseService;
 
+  /**
+   * The form and its preview.
+   *
+   * @param endings the ways in which a single review can end
+   */
   public record View(
       String caseTitle,
       String action,
       String back,
       boolean canPassOn,
       String agreed,
-      List<String> notAnswered) {}
+      List<String> notAnswered,
+      List<Option> endings) {}
 
   @GET
   public Response form() {
@@ -84,10 +98,48 @@ public class SetAsideController extends AbstractController {
 
   /** A form from an earlier release gives no cause, and means a mistake. */
   private static boolean isPassedOn(FormData data) {
-    return CAUSE.find(data).filter(PASSED_ON::equals).isPresent();
+    return data.is("cause", PASSED_ON);
+  }
+
+  /** Its cause is the review's id, a colon, and the id of any review that replaces it. */
+  private static boolean isOneReview(FormData data) {
+    return data.text("cause").contains(":");
+  }
+
+  private static boolean isMistakenCase(FormData data) {
+    return !isPassedOn(data) && !isOneReview(data);
+  }
+
+  private static List<Option> endings(CaseView view) {
+    List<ReviewStatus> reviews = view.assessment().reviews();
+    List<Option> endings = new ArrayList<>();
+    for (int at = 0; at < reviews.size(); at++) {
+      ReviewStatus review = reviews.get(at);
+      if (review.isSetAside()) {
+        continue;
+      }
+      String name = "“" + review.type().name() + "”";
+      if (at > 0) {
+        endings.add(new Option(review.review() + ":", "Only " + name + " was opened by mistake"));
+      }
+      reviews.subList(at + 1, reviews.size()).stream()
+          .filter(later -> !later.isSetAside() && review.ended().isEmpty())
+          .forEach(
+              later ->
+                  endings.add(
+                      new Option(
+                          review.review() + ":" + later.review(),
+                          name + " is replaced by “" + later.type().name() + "”")));
+    }
+    return endings;
   }
 
   static ReviewCommand command(FormData data) {
+    if (isOneReview(data)) {
+      String[] reviews = data.text("cause").split(":", 2);
+      return new ReviewCommand.SetAsideReview(
+          reviews[0], Optional.of(reviews[1]).filter(id -> !id.isEmpty()), REVIEW_REASON.get(data));
+    }
     if (isPassedOn(data)) {
       return new ReviewCommand.PassOn(AREA.get(data), THEIR_REFERENCE.find(data), AGREED.get(data));
     }
@@ -96,25 +148,25 @@ public class SetAsideController extends AbstractController {
 
   static FormFlow flow(CaseView view) {
     require(view.canSetAside());
-    return FormFlow.of(form -> page("cases/ending/form.vm", view, ""))
+    List<String> causes =
+        Stream.concat(Stream.of("mistake", PASSED_ON), endings(view).stream().map(Option::id))
+            .toList();
+    return FormFlow.of(form -> page("cases/ending/form.vm", view, FormData.empty()))
         .controls(
-            CAUSE,
+            Control.choice("cause", causes, "Select why you are closing the case")
+                .onlyIf(data -> !data.text("cause").isEmpty()),
             INSTEAD,
             REASON,
+            REVIEW_REASON,
             AREA,
             THEIR_REFERENCE,
             AGREED,
             CommandOptionFields.OVERRIDE_REASON)
         .requiredVersion(view.tag())
-        .preview(
-            data ->
-                page(
-                    "cases/ending/check.vm",
-                    view,
-                    AGREED.find(data).map(LondonTime::format).orElse("")));
+        .preview(data -> page("cases/ending/check.vm", view, data));
   }
 
-  private static FormPage page(String template, CaseView view, String agreed) {
+  private static FormPage page(String template, CaseView view, FormData data) {
     String back = CaseHeader.url(view.caller(), view.reference());
     return new FormPage(
         template,
@@ -124,7 +176,10 @@ public class SetAsideController extends AbstractController {
             back + "/set-aside",
             back,
             view.assessment().matter().isEmpty(),
-            agreed,
-            OutstandingReturnsWarning.of(view)));
+            AGREED.find(data).map(LondonTime::format).orElse(""),
+            isOneReview(data)
+                ? OutstandingReturnsWarning.of(view, data.text("cause").split(":", 2)[0])
+                : OutstandingReturnsWarning.of(view),
+            endings(view)));
   }
 }

@@ -11,6 +11,7 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.engine.assessment.Delay;
+import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -116,6 +117,7 @@ public record CaseOverviewBuilder(
     return view().assessment().reviews().stream()
         .min(
             Comparator.comparing((ReviewStatus review) -> !review.review().equals(chosen))
+                .thenComparing(ReviewStatus::isSetAside)
                 .thenComparing(review -> !view().reads(review.review()))
                 .thenComparing(
                     review ->
@@ -207,9 +209,11 @@ public record CaseOverviewBuilder(
       ReviewProgress progress = ReviewProgress.of(review, now());
       status =
           Stream.of(
-                  progress
-                      .currentStage()
-                      .map(stage -> "Stage: " + stage.name())
+                  review
+                      .closed()
+                      .filter(closed -> review.isSetAside())
+                      .map(ReviewEnding::outcome)
+                      .or(() -> progress.currentStage().map(stage -> "Stage: " + stage.name()))
                       .or(() -> review.ended().map(ended -> "Finished")),
                   progress.outcome().map(ReviewOutcome::label),
                   review.delay().map(Delay::statusText),

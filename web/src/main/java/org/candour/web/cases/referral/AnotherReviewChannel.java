@@ -22,11 +22,16 @@ import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.proof.ByteString;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**
@@ -95,12 +100,52 @@ record AnotherReviewChannel(
                     Optional.empty()));
   }
 
+  /**
+   * A referral of this type that was added to the case gives its sender, date and details.
+   * Otherwise the case's own referrer is suggested. There is none while such a review is open, so
+   * that sending the form twice opens only one.
+   */
+  @Override
+  public Optional<ReferralDraft> suggestion(ReviewType type, String id) {
+    List<CaseReferral> referrals = view.referrals().all();
+    if (referrals.isEmpty()
+        || view.assessment().reviews().stream()
+            .anyMatch(review -> review.type().id().equals(type.id()) && !review.isSetAside())) {
+      return Optional.empty();
+    }
+    Optional<CaseReferral> sent =
+        referrals.stream()
+            .filter(referral -> !referral.openedReview() && referral.type().equals(type.id()))
+            .findFirst();
+    ReferralForm blank = ReferralForm.blank(type.id(), view.caller(), Optional.of(view));
+    FormData data =
+        FormPrefill.with(
+            FormAnswers.FACT, blank.fields(), sent.map(CaseReferral::facts).orElse(Map.of()));
+    if (sent.isPresent() && view.caller().canActForOthers()) {
+      data = data.with("basis", "report").with("happened", sent.get().received().day());
+    }
+    data = blank.with(data).referrer().suggestedFrom(sent.orElse(referrals.get(0)));
+    return Optional.of(
+        new ReferralDraft(
+            id,
+            type.id(),
+            view.assessment().about(),
+            data.fields(),
+            List.of(),
+            List.of(),
+            Optional.empty()));
+  }
+
   @Override
   public Outcome<?> save(
       ReviewType type, String id, UnaryOperator<Map<String, List<String>>> change) {
     Optional<SavedForm> before = saved(type, id).stream().findFirst();
     Map<String, List<String>> fields =
-        change.apply(before.map(AnotherReviewChannel::answers).orElse(Map.of()));
+        change.apply(
+            before
+                .map(AnotherReviewChannel::answers)
+                .or(() -> suggestion(type, id).map(ReferralDraft::fields))
+                .orElse(Map.of()));
     if (fields.toString().length() > FormBodyFilter.NARRATIVES) {
       return refusal("Your answers are too long to save. Shorten them.");
     }
@@ -140,8 +185,13 @@ record AnotherReviewChannel(
 
   @Override
   public Outcome<Response> send(String id, ReferralForm form) {
-    // The draft's id is the idempotency key, so a second click opens no second review.
-    CommandOptions options = CommandOptionFields.options(form.formData()).withKey(Optional.of(id));
+    // Two clicks see the same reviews and so share a key, even if neither found a saved draft.
+    String key =
+        String.join(
+            "-", view.id(), form.type().id(), Integer.toString(view.assessment().reviews().size()));
+    CommandOptions options =
+        CommandOptionFields.options(form.formData())
+            .withKey(Optional.of(ByteString.utf8(key).sha256().hex()));
     Outcome<CaseView> opened =
         caseService.execute(user(), view.reference(), form.openReviewCommand(), options);
     if (opened instanceof Outcome.Done<CaseView>) {

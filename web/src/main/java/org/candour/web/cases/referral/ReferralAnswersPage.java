@@ -37,6 +37,7 @@ public record ReferralAnswersPage(
     List<AnswerLine> withdrawn,
     List<String> cautions,
     ReferralWarnings warnings,
+    List<EarlierReviews.Choice> earlier,
     List<Part> parts) {
   private static final String NOT_SAVED =
       "Your answer will not be saved, because this question does not apply to this referral.";
@@ -70,6 +71,7 @@ public record ReferralAnswersPage(
         withdrawn(outline),
         outline.form().cautions(),
         warnings,
+        new EarlierReviews(outline.form()).choices(),
         Stream.concat(
                 outline.sections().stream()
                     .filter(section -> section != ReferralSection.FILES)
@@ -102,7 +104,9 @@ public record ReferralAnswersPage(
     return ReferralEdits.answersIn(ReferralRefusals.without(data)).carried().stream()
         .filter(
             field ->
-                !field.name().matches("|policy|sure|agency|link-to-.*|relative-[0-9]+-subject"))
+                !field
+                    .name()
+                    .matches("|policy|sure|agency|link-to-.*|replaces-.*|relative-[0-9]+-subject"))
         .map(
             field ->
                 new AnswerLine(

@@ -53,6 +53,11 @@ sealed interface ReferralChannel
     return drafts().find(owner(), id);
   }
 
+  /** Returns the answers that a draft starts with, if any follow from a case. */
+  default Optional<ReferralDraft> suggestion(ReviewType type, String id) {
+    return Optional.empty();
+  }
+
   default Outcome<?> save(
       ReviewType type, String id, UnaryOperator<Map<String, List<String>>> change) {
     return drafts().save(owner(), id, type.id(), change);

@@ -30,6 +30,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.FactsAnswered;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.FlashMessage;
@@ -117,7 +118,7 @@ record ReferralForm(
 
   /** Returns the questions that neither a case detail nor the family answers. */
   List<PathwayQuestion> ownQuestions() {
-    return type.referral().askedQuestions().stream()
+    return askedQuestions().stream()
         .filter(asked -> !isFamilyQuestion(asked) && !isFact(asked))
         .toList();
   }
@@ -305,6 +306,7 @@ record ReferralForm(
 
   Facts allFacts() {
     Map<String, Value> all = new HashMap<>(knownFacts().values());
+    all.putAll(FactsAnswered.byReferral(type, framework));
     all.putAll(facts().values());
     return new Facts(all).meaning(framework.meanings());
   }
@@ -322,11 +324,14 @@ record ReferralForm(
     return into.map(v -> v.assessment().facts()).orElse(Facts.none());
   }
 
+  /** A fact is asked for again if the case's answer rules this type of review out. */
   private boolean isKnown(Field field) {
-    return knownFacts()
-        .recordedValue(field.id())
-        .filter(v -> !(v.open() instanceof Value.NotKnown))
-        .isPresent();
+    return !(decidesEligibility(field)
+            && type.excludes(knownFacts().with(FactsAnswered.byReferral(type, framework))))
+        && knownFacts()
+            .recordedValue(field.id())
+            .filter(v -> !(v.open() instanceof Value.NotKnown))
+            .isPresent();
   }
 
   ReferrerForm referrer() {
@@ -349,9 +354,12 @@ record ReferralForm(
 
   private List<PathwayQuestion> questions() {
     Facts facts = allFacts();
-    return type.referral().askedQuestions().stream()
-        .filter(question -> question.applies("", facts))
-        .toList();
+    return askedQuestions().stream().filter(question -> question.applies("", facts)).toList();
+  }
+
+  private List<PathwayQuestion> askedQuestions() {
+    List<PathwayQuestion> all = type.referral().askedQuestions();
+    return into.map(view -> view.referrals().stillToAsk(all)).orElse(all);
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
@@ -383,7 +391,11 @@ record ReferralForm(
   /** Builds the command that opens the review in an existing case. */
   ReviewCommand.OpenReview openReviewCommand() {
     return new ReviewCommand.OpenReview(
-        type.id(), referrer().agency(), facts().values(), allAnswers());
+        type.id(),
+        referrer().agency(),
+        facts().values(),
+        allAnswers(),
+        new EarlierReviews(this).replaced());
   }
 
   ReferralCommand.Refer command() {

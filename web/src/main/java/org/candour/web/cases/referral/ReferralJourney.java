@@ -58,8 +58,16 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
     }
   }
 
+  /** Goes to the first page that needs an answer. */
   Response begin() {
-    return redirect(ReferralStep.YOU.slug());
+    Optional<ReferralDraft> draft = find();
+    ReferralOutline outline = outline(answers(draft));
+    return redirect(
+        outline.mainPath().stream()
+            .filter(step -> draft.isEmpty() || !outline.errors(step, now).isEmpty())
+            .findFirst()
+            .map(ReferralStep::slug)
+            .orElse(CHECK));
   }
 
   Response show(String page, boolean withErrors, String stage) {
@@ -70,7 +78,9 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
           ? channel.receipt(receipt.get(), url())
           : alreadySent(200, FormData.empty());
     }
-    if (draft.isEmpty() && !page.equals(ReferralStep.YOU.slug())) {
+    if (page.equals(DELETED)
+        ? channel.find(blank.type(), id).isEmpty()
+        : (draft.isEmpty() && !page.equals(ReferralStep.YOU.slug()))) {
       return page.equals(DELETED)
           ? notice(
               200,
@@ -299,7 +309,8 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
   }
 
   private Optional<ReferralDraft> find() {
-    Optional<ReferralDraft> draft = channel.find(blank.type(), id);
+    Optional<ReferralDraft> draft =
+        channel.find(blank.type(), id).or(() -> channel.suggestion(blank.type(), id));
     if (draft.isPresent() && !draft.get().type().equals(blank.type().id())) {
       throw new NotFoundException();
     }

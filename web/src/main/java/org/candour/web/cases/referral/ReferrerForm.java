@@ -18,6 +18,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.PublicReferralRules;
 import org.candour.engine.people.WorkEmailAddress;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -77,6 +78,26 @@ record ReferrerForm(
     return sent.isEmpty() && !allowsUnlisted() && agencies().size() == 1
         ? agencies().get(0).id()
         : sent;
+  }
+
+  /**
+   * Fills in an earlier referral's sender, or else the only agency that may refer for this type.
+   */
+  FormData suggestedFrom(CaseReferral earlier) {
+    List<String> permitted =
+        new PublicReferralRules(framework).agencies(type).stream().map(Agency::id).toList();
+    if (!onBehalf()) {
+      return formData;
+    }
+    if (!type.referral().by().isEmpty() && !permitted.contains(earlier.agency())) {
+      return permitted.size() == 1 ? formData.with("agency", permitted.get(0)) : formData;
+    }
+    FormData data =
+        formData.with("agency", earlier.agency().isEmpty() ? UNLISTED.id() : earlier.agency());
+    return Referrer.detail(earlier.answers(), Referrer.ORGANISATION)
+        .filter(name -> earlier.agency().isEmpty())
+        .map(name -> data.with(Referrer.ORGANISATION, name))
+        .orElse(data);
   }
 
   String agency() {

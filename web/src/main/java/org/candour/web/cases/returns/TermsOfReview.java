@@ -10,7 +10,6 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
-import org.candour.engine.validation.Journal;
 import org.candour.web.common.form.FormData;
 
 /** Starts a request for returns with the terms and period that the review's decision recorded. */
@@ -43,11 +42,7 @@ final class TermsOfReview {
   private static List<ReviewAnswer> decided(CaseView view, RequestTarget target) {
     ReviewAnswers answers =
         new ReviewAnswers(
-            view.framework(),
-            view.assessment().facts(),
-            target.review(),
-            Journal.of(view.history()),
-            List.of());
+            view.framework(), view.assessment().facts(), target.review(), view.referrals(), true);
     return target.step().stream()
         .flatMap(returns -> target.review().decisionsBefore(returns.step()).stream())
         .flatMap(answers::of)

@@ -1,0 +1,227 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.referral.PublicReferralService;
+import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.ReadKind;
+import org.candour.deploy.demo.DemoFixture;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.ReviewSummary;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageModel;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.rendering.TemplateRenderer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A referral that turns out to need a rapid review")
+class ReplacedReviewTest {
+  private static final String WARNING = "He must not learn where she is.";
+  private static final TenantUser MANAGER = user("diane-whitlock");
+  private static final TenantUser MEMBER = user("samuel-osei");
+
+  private DemoFixture demo;
+  private String reference;
+
+  @BeforeEach
+  void policeRefer() throws Exception {
+    demo = DemoFixture.copyOf("kent");
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "practice-review",
+            "kent-police",
+            Map.of(
+                "child-name",
+                new Value.Text("Ines Garcia"),
+                "panel-notified",
+                new Value.YesNo(false)),
+            Map.of("why-criteria", new Value.Text(WARNING)));
+    reference =
+        done(demo.casework.cases().refer(user("hannah-frost"), referral, CommandOptions.now()))
+            .reference();
+  }
+
+  @AfterEach
+  void close() {
+    demo.close();
+  }
+
+  @Test
+  void becomes_one_without_retyping_and_resumes_if_that_was_a_mistake() {
+    assertThat(journey().begin().getLocation().getPath()).endsWith("/happened");
+    assertThat(page("happened"))
+        .contains("The referral from Kent Police has answered this")
+        .doesNotContain("fact-panel-notified\"");
+    openRapidReview(FormData.empty().with("replaces-review-1", "yes"));
+
+    ReviewStatus replaced = view(MANAGER).assessment().reviews().get(0);
+    assertThat(replaced.ended().orElseThrow().outcome()).isEqualTo("Replaced by “Rapid Review”");
+    assertThat(view(MANAGER).tasks()).noneMatch(shown -> shown.task().review().equals("review-1"));
+    assertThat(view(MANAGER).assessment().facts().of("panel-notified").open())
+        .isEqualTo(new Value.YesNo(true));
+    assertThat(counted()).containsExactly("rapid-review");
+
+    Set<String> declarations =
+        view(MEMBER).toDeclare().stream()
+            .map(CaseAccessRules.Declaration::id)
+            .collect(Collectors.toSet());
+    done(
+        demo.casework
+            .access()
+            .execute(
+                MEMBER,
+                reference,
+                new AccessCommand.Declare(MEMBER.person(), declarations),
+                CommandOptions.now()));
+    assertThat(view(MEMBER).referrals().all())
+        .extracting(CaseReferral::from)
+        .containsExactly("Kent Police", "Kent County Council");
+    assertThat(view(MEMBER).referrals().all().get(0).answers().toString()).contains(WARNING);
+    assertThat(
+            demo.casework
+                .reports()
+                .view(MANAGER, reference, "review-2")
+                .orElseThrow()
+                .sections()
+                .toString())
+        .contains(
+            WARNING, "[Kent Police, Made a referral]", "[Kent County Council, Made a referral]");
+
+    assertThat(execute(new ReviewCommand.SetAsideReview("review-2", Optional.of("review-1"), "")))
+        .isInstanceOf(Outcome.Refused.class);
+    done(execute(new ReviewCommand.SetAsideReview("review-2", Optional.empty(), "Wrong case.")));
+
+    assertThat(counted()).containsExactly("practice-review");
+    assertThat(view(MANAGER).tasks())
+        .isNotEmpty()
+        .noneMatch(shown -> shown.task().review().equals("review-2"));
+    assertThat(view(MANAGER).assessment().facts().of("panel-notified").open())
+        .isEqualTo(new Value.YesNo(false));
+    assertThat(view(MANAGER).referrals().all()).hasSize(1);
+  }
+
+  @Test
+  void continues_beside_it_if_the_business_unit_says_so_and_can_be_ended_later() {
+    openRapidReview(FormData.empty().with("replaces-review-1", "no"));
+    assertThat(counted()).containsExactly("practice-review", "rapid-review");
+
+    assertThat(
+            execute(new ReviewCommand.SetAsideReview("review-2", Optional.of("review-1"), ""))
+                .toString())
+        .contains("must be completed");
+    done(execute(new ReviewCommand.SetAsideReview("review-1", Optional.of("review-2"), "")));
+    assertThat(counted()).containsExactly("rapid-review");
+  }
+
+  @Test
+  void gives_way_by_the_policy_when_nobody_is_asked() {
+    Value text = new Value.Text("Invented.");
+    done(
+        execute(
+            new ReviewCommand.OpenReview(
+                "rapid-review",
+                "county-council",
+                Map.of(),
+                Map.of("national-reference", text, "initial-assessment", text))));
+
+    assertThat(counted()).containsExactly("rapid-review");
+  }
+
+  private void openRapidReview(FormData choice) {
+    journey()
+        .post(
+            "happened",
+            FormData.empty()
+                .with("answer-national-reference", "NP-1")
+                .with("answer-initial-assessment", "The move."));
+    assertThat(page("check"))
+        .containsPattern("<input[^>]* value=\"yes\"[^>]* checked")
+        .contains("What happens to “Practice Review Group”?");
+    String policy = Integer.toString(view(MANAGER).caller().framework().version());
+    assertThat(
+            journey()
+                .post("check", choice.with("policy", policy).with("stage", "send"))
+                .getLocation()
+                .getQuery())
+        .startsWith("done=opened");
+  }
+
+  private List<String> counted() {
+    return new QueryRunner(demo.installation.store(), demo.cache, demo.clock)
+            .find(MANAGER, ReadKind.CASE, request -> request.open(reference))
+            .map(
+                opened ->
+                    new CaseSummariser(opened.caseFile(), opened.assessment()).summarise(reference))
+            .orElseThrow()
+            .reviews()
+            .stream()
+            .map(ReviewSummary::type)
+            .toList();
+  }
+
+  private String page(String name) {
+    PageModel model = (PageModel) journey().show(name, false, "").getEntity();
+    Map<String, Object> variables = new HashMap<>(model.variables());
+    variables.put("csrf", Page.NO_FORM);
+    return new TemplateRenderer().render(model.template(), variables);
+  }
+
+  private ReferralJourney journey() {
+    CaseView view = view(MANAGER);
+    Casework casework = demo.casework;
+    ReferralDraftService drafts =
+        new ReferralDraftService(
+            casework.cases(),
+            new PublicReferralService(
+                demo.installation.store(), demo.cache, demo.clock, DemoFixture.STORAGE),
+            DemoFixture.STORAGE);
+    return new ReferralJourney(
+        new AnotherReviewChannel(view, drafts, casework.formDrafts(), casework.cases()),
+        ReferralForm.blank("rapid-review", view.caller(), Optional.of(view)),
+        "a".repeat(26),
+        demo.clock.instant());
+  }
+
+  private Outcome<CaseView> execute(CaseCommand command) {
+    return demo.casework
+        .cases()
+        .execute(
+            MANAGER, reference, command, CommandOptions.now().withVersionTag(view(MANAGER).tag()));
+  }
+
+  private CaseView view(TenantUser user) {
+    return demo.casework.cases().view(user, reference).orElseThrow();
+  }
+
+  private static TenantUser user(String person) {
+    return new TenantUser(new PartnershipId("kent"), new PersonId(person));
+  }
+}
