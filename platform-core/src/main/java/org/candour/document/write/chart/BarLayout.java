@@ -10,7 +10,6 @@ final class BarLayout {
   private static final int ROW_HEIGHT = 42;
   private static final int BAR_HEIGHT = 28;
   private static final double RIGHT_EDGE = 98;
-  private static final double WITHHELD_WIDTH = 4;
 
   private BarLayout() {}
 
@@ -28,8 +27,7 @@ final class BarLayout {
                 .mapToDouble(bar -> Math.max(length(bar), bar.target().orElse(0)))
                 .max()
                 .orElse(0));
-    double room =
-        RIGHT_EDGE - left - bars.stream().mapToDouble(BarLayout::withheldWidth).max().orElse(0);
+    double room = RIGHT_EDGE - left;
     if (plot.scale() == StackedBars.Scale.MEASURED) {
       int interval = canvas.tickInterval(longest);
       longest = Math.ceil(longest / interval) * interval;
@@ -44,18 +42,11 @@ final class BarLayout {
       StackedBars.Bar bar = bars.get(row);
       int y = top + row * rowHeight;
       canvas.rowLabel(y + BAR_HEIGHT / 2, left, bar.label(), bar.detail(), false);
-      if (plot.scale() == StackedBars.Scale.SHARES && length(bar) == 0 && withheldWidth(bar) > 0) {
-        // a short segment on its own would read as a small share
-        canvas.text(left, y + 19, Chart.WITHHELD_MARK + " Not drawn", Tone.GREY, false);
-        continue;
-      }
       double unit =
-          plot.scale() == StackedBars.Scale.SHARES
-              ? Math.min(
-                  (RIGHT_EDGE - left - withheldWidth(bar))
-                      / Math.max(Double.MIN_NORMAL, length(bar)),
-                  (RIGHT_EDGE - left) / Math.max(Double.MIN_NORMAL, bar.total()))
-              : room / longest;
+          room
+              / (plot.scale() == StackedBars.Scale.SHARES
+                  ? Math.max(Double.MIN_NORMAL, length(bar))
+                  : longest);
       paint(
           bar,
           plot.legend(),
@@ -80,7 +71,7 @@ final class BarLayout {
       Canvas canvas) {
     double x = left;
     for (StackedBars.Part part : bar.parts()) {
-      double width = part.value().isPresent() ? part.value().getAsDouble() * unit : WITHHELD_WIDTH;
+      double width = part.value() * unit;
       if (width > 0) {
         Tone tone = legend.get(part.series()).tone();
         canvas.add(new Mark.Box(x, y, width, BAR_HEIGHT, tone, true));
@@ -101,11 +92,7 @@ final class BarLayout {
   }
 
   private static double length(StackedBars.Bar bar) {
-    return bar.parts().stream().mapToDouble(part -> part.value().orElse(0)).sum();
-  }
-
-  private static double withheldWidth(StackedBars.Bar bar) {
-    return WITHHELD_WIDTH * bar.parts().stream().filter(part -> part.value().isEmpty()).count();
+    return bar.parts().stream().mapToDouble(StackedBars.Part::value).sum();
   }
 
   static void paint(BarGrid plot, Canvas canvas) {

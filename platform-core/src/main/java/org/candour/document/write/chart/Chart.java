@@ -106,7 +106,7 @@ public record Chart(
   }
 
   private static long length(StackedBars.Bar bar) {
-    return Math.round(bar.parts().get(0).value().orElse(0));
+    return Math.round(bar.parts().get(0).value());
   }
 
   /** Returns the picture, with its legend, for a PDF or Word paper. */

@@ -23,19 +23,18 @@ class ChartTest {
         "");
   }
 
+  private static Chart counts(StackedBars.Bar... bars) {
+    List<LegendEntry> legend = List.of(new LegendEntry("Overdue", Tone.RED));
+    return chart(new StackedBars(legend, List.of(bars), StackedBars.Scale.COUNTS, ""));
+  }
+
+  private static StackedBars.Bar bar(String label, int count) {
+    return new StackedBars.Bar(label, "", List.of(new StackedBars.Part(0, count, "" + count)));
+  }
+
   @Test
   void bars_are_proportional_and_their_labels_are_escaped() {
-    String svg =
-        chart(
-                new StackedBars(
-                    List.of(new LegendEntry("Overdue", Tone.RED)),
-                    List.of(
-                        new StackedBars.Bar("<b>", "", List.of(new StackedBars.Part(0, 8, "8"))),
-                        new StackedBars.Bar("B", "", List.of(new StackedBars.Part(0, 4, "4")))),
-                    StackedBars.Scale.COUNTS,
-                    ""))
-            .toSvg()
-            .orElseThrow();
+    String svg = counts(bar("<b>", 8), bar("B", 4)).toSvg().orElseThrow();
 
     assertThat(svg)
         .contains("width=\"90.50%\"", "width=\"45.25%\"", "&lt;b&gt;")
@@ -71,38 +70,10 @@ class ChartTest {
 
   @Test
   void a_page_also_has_a_drawing_whose_labels_fit_a_phone() {
-    String html =
-        chart(
-                new StackedBars(
-                    List.of(new LegendEntry("Overdue", Tone.RED)),
-                    List.of(
-                        new StackedBars.Bar(
-                            "Thames Valley Police",
-                            "",
-                            List.of(new StackedBars.Part(0, 16, "16")))),
-                    StackedBars.Scale.COUNTS,
-                    ""))
-            .toHtml()
-            .orElseThrow();
+    String html = counts(bar("Thames Valley Police", 16)).toHtml().orElseThrow();
 
     assertThat(html.substring(0, html.lastIndexOf("<svg"))).contains(">Thames Valley Police<");
     assertThat(html.substring(html.lastIndexOf("<svg")))
         .contains(">Thames Valley<", ">Police<", ">16<");
-  }
-
-  @Test
-  void a_share_that_is_wholly_withheld_has_no_bar() {
-    StackedBars.Bar withheld = new StackedBars.Bar("A", "", List.of(StackedBars.Part.withheld(0)));
-    StackedBars.Bar empty = new StackedBars.Bar("A", "", List.of());
-
-    assertThat(shares(withheld)).contains("* Not drawn");
-    assertThat(shares(withheld).split("<rect", -1)).hasSameSizeAs(shares(empty).split("<rect", -1));
-  }
-
-  private static String shares(StackedBars.Bar bar) {
-    List<LegendEntry> legend = List.of(new LegendEntry("On time", Tone.SKY));
-    return chart(new StackedBars(legend, List.of(bar), StackedBars.Scale.SHARES, ""))
-        .toSvg()
-        .orElseThrow();
   }
 }
