@@ -81,7 +81,6 @@
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <velocity.version>2.5</velocity.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <flexmark.version>0.64.8</flexmark.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <!-- the version that the server provides -->
     <jersey.version>3.1.11</jersey.version>
@@ -442,26 +441,6 @@
         <groupId>org.apache.velocity</groupId>
         <artifactId>velocity-engine-core</artifactId>
         <version>${velocity.version}</version>
-      </dependency>
-      <!-- converts pasted HTML; it is given no images, so it needs no emoji -->
-      <dependency>
-        <groupId>com.vladsch.flexmark</groupId>
-        <artifactId>flexmark-html2md-converter</artifactId>
-        <version>${flexmark.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>com.vladsch.flexmark</groupId>
-            <artifactId>flexmark-ext-emoji</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.vladsch.flexmark</groupId>
-            <artifactId>flexmark-util</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <!-- renders the user guide -->
       <dependency>

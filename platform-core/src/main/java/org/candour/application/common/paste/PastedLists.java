@@ -10,8 +10,11 @@ import org.candour.document.read.visible.HtmlStyles;
 import org.candour.document.read.visible.SymbolFonts;
 import org.jsoup.nodes.Element;
 
-/** Makes lists of Word's list paragraphs, and keeps the numbers that the converter would change. */
+/** Makes lists of Word's list paragraphs, and keeps each item's number. */
 final class PastedLists {
+  /** The attribute of a copied item that holds its number or bullet, as Markdown. */
+  static final String MARKER = "data-marker";
+
   private static final String BULLET = "•";
   private static final String LEVEL = "data-aria-level";
   private static final int DEEPEST = 5;
@@ -97,7 +100,9 @@ final class PastedLists {
                 != Integer.parseInt(start))) {
       list = parent.appendElement(tag).attr("start", start);
     }
-    return list.attr(LEVEL, Integer.toString(level)).appendElement("li");
+    return list.attr(LEVEL, Integer.toString(level))
+        .appendElement("li")
+        .attr(MARKER, tag.equals("ul") ? "-" : start + ".");
   }
 
   /** Removes an item with nothing to see, and a list that this empties. */

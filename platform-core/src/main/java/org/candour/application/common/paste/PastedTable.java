@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.common.sections.Markdown;
 import org.candour.document.read.visible.HtmlStyles;
 import org.candour.document.read.visible.VisibleText;
 import org.jsoup.nodes.Document;
@@ -64,12 +65,7 @@ record PastedTable(HtmlStyles styles, Set<String> remarks) {
               grid.stream().map(row -> String.join(" | ", row)).collect(Collectors.joining("; ")));
       return;
     }
-    Element table = target.appendElement("table");
-    for (List<String> cells : grid) {
-      String tag = table.childNodeSize() == 0 ? "th" : "td";
-      Element row = table.appendElement("tr");
-      cells.forEach(cell -> row.appendElement(tag).text(cell));
-    }
+    target.appendElement("table").text(Markdown.table(grid));
   }
 
   /** Reads a row, given the first row in which each column is not part of a cell above. */
@@ -108,7 +104,7 @@ record PastedTable(HtmlStyles styles, Set<String> remarks) {
   private String words(Element cell) {
     Element copy = new Element("td");
     copyWithin(cell, copy);
-    return copy.children().stream().map(Element::wholeText).collect(Collectors.joining(" "));
+    return copy.text();
   }
 
   private void copyWithin(Element element, Element target) {

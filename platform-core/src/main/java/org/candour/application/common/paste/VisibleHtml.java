@@ -9,7 +9,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 
-/** Copies what a person can see of an element, as the plain HTML that the converter keeps whole. */
+/** Copies what a person can see of an element, as paragraphs, headings, lists and tables. */
 final class VisibleHtml {
   static final String PICTURES = "Pictures, charts and shapes are left out.";
   static final String OBJECTS =

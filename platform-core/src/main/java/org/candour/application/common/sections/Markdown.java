@@ -50,7 +50,7 @@ public final class Markdown {
   }
 
   /** Returns words on one line, where a bar does not end a table's cell. */
-  public static String cell(String words) {
+  private static String cell(String words) {
     return inline(words).replace("|", "\\|");
   }
 

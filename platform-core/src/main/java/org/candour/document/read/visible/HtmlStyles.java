@@ -131,7 +131,10 @@ public final class HtmlStyles {
     String font = value(element, "font-family").split(",", 2)[0].replaceAll("[\"']", "").strip();
     return new Appearance(
         outer.hidden() || isHidden(element),
-        CLEAR.matcher(ink).matches() ? paper : colour(ink).orElse(outer.ink()),
+        CLEAR.matcher(ink).matches()
+            ? paper
+            : colour(ink)
+                .orElse(isAutomatic(element) ? Appearance.automaticInk(paper) : outer.ink()),
         paper,
         points(value(element, "font-size"), outer.points()),
         outer.struck()
@@ -140,6 +143,13 @@ public final class HtmlStyles {
             || value(element, "text-line-through").matches("single|double"),
         position(element, outer.position()),
         font.isEmpty() ? outer.font() : font);
+  }
+
+  /** Word 2013 writes no colour for automatic text. In other programs, no colour means black. */
+  private boolean isAutomatic(Element element) {
+    return element.nameIs("p")
+        && element.className().startsWith("Mso")
+        && element.parents().stream().allMatch(above -> value(above, "color").isEmpty());
   }
 
   private boolean isHidden(Element element) {

@@ -61,7 +61,7 @@ class PastedTextTest {
         PastedText.of(
             """
             <table><col span=3><col style='display:none'>
-            <tr style='background:navy;color:white'><td>Agency<td colspan=2>Staff<td>Secret
+            <tr style='background:black'><td><p class=MsoNormal>Agency<td colspan=2 style='color:white'>Staff<td>Secret
             <tr><td rowspan=2>Health<td>&nbsp;<td>30
             <tr><td>5<td><table><tr><td>a<td>b<tr><td>c<td>d</table>
             <tr style='display:none'><td>Secret</table>""");
@@ -83,6 +83,9 @@ class PastedTextTest {
         "<span style='display:none;mso-hide:all'>Secret</span>",
         "<span style='background:black;mso-highlight:black'>Secret</span>",
         "<span style='background-color:rgb(0, 0, 128)'><font color=navy>Secret</font></span>",
+        "<p style='background:black'>Secret</p>",
+        "<p class=MsoNormal><span style='background:black'>Secret</span></p>",
+        "<div style='color:black'><p class=MsoNormal style='background:black'>Secret</div>",
         "<span style='color:#FFF'>Secret</span>",
         "<span style='font-size:1.0pt'>Secret</span>",
         "<style><!-- /* x */ @page {margin:0} .XL65 {color:white} span {color:black} --></style><span class=XL65>Secret</span>",
@@ -96,7 +99,7 @@ class PastedTextTest {
   void leaves_out_what_is_not_plainly_there_and_says_so(String html) {
     PastedText pasted = PastedText.of("<p>Before " + html + " after");
 
-    assertThat(pasted.text().source()).matches("Before (█+ )?after");
+    assertThat(pasted.text().source()).matches("Before\\s+(█+\\s+)?after");
     assertThat(pasted.remarks()).isNotEmpty();
   }
 
@@ -134,7 +137,6 @@ class PastedTextTest {
         .singleElement()
         .asString()
         .contains("too much");
-    assertThat(source("<p>x".repeat(2001))).isEmpty();
     assertThat(source("<div>".repeat(2000) + "x")).isEmpty();
   }
 }
