@@ -10,7 +10,7 @@ public final class UnreadableFileException extends Exception {
     LOCKED,
     DAMAGED,
     TOO_LARGE,
-    /** The worker reached its time limit, or ended without an answer. */
+    /** The worker reached its time limit, crashed or gave an answer that was refused. */
     STOPPED,
     /** Earlier attempts failed, so no other is made. */
     GIVEN_UP

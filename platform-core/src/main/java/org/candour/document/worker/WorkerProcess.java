@@ -106,6 +106,10 @@ final class WorkerProcess {
       answer.setObjectInputFilter(PLAIN_DATA);
       return answer.readObject();
     } catch (IOException | ClassNotFoundException noAnswer) {
+      LOG.log( // the message may quote the file
+          Level.WARNING,
+          "A worker gave no usable answer: {0}",
+          timer.isDone() ? "it reached its time limit" : noAnswer.getClass().getName());
       throw new EndedException(end() == WorkerCommand.OUT_OF_MEMORY);
     }
   }

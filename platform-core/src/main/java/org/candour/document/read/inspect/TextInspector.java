@@ -1,10 +1,6 @@
 package org.candour.document.read.inspect;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -12,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.candour.document.read.text.DocumentFormat;
 import org.candour.document.read.text.DocumentText;
+import org.candour.document.read.text.PlainText;
 import org.candour.document.read.text.TextExtractor;
 import org.candour.document.worker.UnreadableFileException;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +37,7 @@ public final class TextInspector {
       } else if (mediaType.contains("openxmlformats") || mediaType.contains("opendocument")) {
         new OfficePackageReader(text).read(content, mediaType.contains("spreadsheetml"));
       } else if (mediaType.equals("text/plain")) {
-        text.add(TextLocation.BODY, decode(content));
+        text.add(TextLocation.BODY, PlainText.decode(content));
       } else if (mediaType.startsWith("image/")) {
         text.addUnchecked(UncheckedKind.PICTURE);
       } else if (DocumentFormat.of(content, mediaType) == DocumentFormat.DOC) {
@@ -66,17 +63,6 @@ public final class TextInspector {
         document.has(DocumentText.Feature.TRUNCATED)
             ? UncheckedKind.UNREADABLE_FILE
             : UncheckedKind.PARTLY_READ_FORMAT);
-  }
-
-  private static String decode(byte[] content) {
-    if (content.length > 1 && (content[0] & 0xff) + (content[1] & 0xff) == 0xff + 0xfe) {
-      return new String(content, StandardCharsets.UTF_16);
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-    } catch (CharacterCodingException notUtf8) {
-      return new String(content, Charset.forName("windows-1252"));
-    }
   }
 
   void add(TextLocation location, @Nullable String text) {

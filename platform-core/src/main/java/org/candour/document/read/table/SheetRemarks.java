@@ -1,14 +1,16 @@
 package org.candour.document.read.table;
 
 /** What the readers of workbooks say about content that they do not read. */
-final class SheetRemarks {
-  static final String COMMENT = "A comment on a cell is not read.";
+public final class SheetRemarks {
+  public static final String HIDDEN_SHEETS = "Hidden sheets are not read.";
+  public static final String HIDDEN_CELLS = "Hidden rows and columns are not read.";
+  public static final String COMMENT = "A comment on a cell is not read.";
   static final String DRAWING = "A picture, chart, shape or text box is not read.";
   static final String EMBEDDED = "An embedded file is not read.";
   static final String CONTROLS =
       "Drop-down fields and check boxes are not read. Type their values into the cells.";
   static final String COVERED = "Text that a picture or shape may cover is not read.";
-  static final String UNDER_MERGE = "Text that is hidden under a merged cell is not read.";
+  public static final String UNDER_MERGE = "Text that is hidden under a merged cell is not read.";
   static final String CONDITIONAL = "Colours and icons from conditional formatting are not read.";
   static final String MAY_BE_HIDDEN =
       "Conditional formatting may hide a cell's text, so it is not read. Clear the rule if the text is needed.";

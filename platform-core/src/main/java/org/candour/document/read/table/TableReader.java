@@ -11,6 +11,7 @@ import org.candour.document.read.office.OfficeFile;
 import org.candour.document.read.office.OfficeFormat;
 import org.candour.document.read.office.OfficeInspector;
 import org.candour.document.read.office.ZipContainer;
+import org.candour.document.worker.UnreadableFileException;
 
 /**
  * Reads the tables of an Excel, OpenDocument or CSV spreadsheet. The format is detected from the
@@ -134,7 +135,16 @@ public final class TableReader {
         "This file is " + description + ", so its tables cannot be read.", remedy);
   }
 
-  public static UnreadableTableException damaged() {
+  /** Words the failure of a worker or of a document's reader. */
+  public static UnreadableTableException refusal(UnreadableFileException failure) {
+    return switch (failure.reason()) {
+      case DAMAGED -> damaged();
+      case TOO_LARGE -> tooLarge();
+      default -> new UnreadableTableException("Candour could not read this file.", SAVE_AGAIN);
+    };
+  }
+
+  private static UnreadableTableException damaged() {
     return new UnreadableTableException("This file is damaged or incomplete.", SAVE_AGAIN);
   }
 

@@ -16,10 +16,6 @@ import java.util.stream.Collectors;
 public record DocumentText(
     List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures, List<Block> body)
     implements Serializable {
-  public DocumentText(List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures) {
-    this(blocks, features, enclosures, blocks);
-  }
-
   public DocumentText {
     body = List.copyOf(body);
     blocks = List.copyOf(blocks);
@@ -35,20 +31,12 @@ public record DocumentText(
     List<String> remarks();
   }
 
-  public record Heading(String text, List<String> remarks) implements Block {
-    public Heading(String text) {
-      this(text, List.of());
-    }
-  }
+  public record Heading(String text, List<String> remarks) implements Block {}
 
   /**
    * A paragraph. If every word is struck through, they are in {@code struck} and not in the text.
    */
-  public record Paragraph(String text, String struck, List<String> remarks) implements Block {
-    public Paragraph(String text) {
-      this(text, "", List.of());
-    }
-  }
+  public record Paragraph(String text, String struck, List<String> remarks) implements Block {}
 
   /**
    * A cell, which may hold tables of its own.

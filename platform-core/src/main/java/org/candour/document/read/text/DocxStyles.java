@@ -32,6 +32,7 @@ final class DocxStyles {
                 defaultByType.put(style.get("type"), style);
               }
             });
+    byId.remove(""); // a style with no id would apply wherever none is named
   }
 
   /** Returns a style after those on which it is based. */

@@ -45,9 +45,7 @@ public final class FileTables {
               new TextExtractor.Limits(limits.characters(), TextExtractor.Limits.DEFAULT.time())),
           limits);
     } catch (UnreadableFileException e) {
-      throw e.reason() == UnreadableFileException.Reason.TOO_LARGE
-          ? TableReader.tooLarge()
-          : TableReader.damaged();
+      throw TableReader.refusal(e);
     }
   }
 

@@ -6,7 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** Reads plain text in UTF-8, UTF-16 or Windows-1252. */
-final class PlainText {
+public final class PlainText {
   private static final int MAX_PARAGRAPH_LINES = 40;
 
   private PlainText() {}
@@ -30,7 +30,7 @@ final class PlainText {
     text.endParagraph(false);
   }
 
-  private static String decode(byte[] file) {
+  public static String decode(byte[] file) {
     if (file.length > 1 && (file[0] & 0xff) + (file[1] & 0xff) == 0xff + 0xfe) {
       return new String(file, StandardCharsets.UTF_16);
     }

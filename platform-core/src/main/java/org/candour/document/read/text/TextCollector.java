@@ -21,6 +21,9 @@ final class TextCollector {
   /** What a cell counts for, so that empty cells are bounded too. */
   private static final int CELL_COST = 4;
 
+  /** A worker's answer may be nested only so far, so a deeper table is read as a paragraph. */
+  private static final int DEEPEST_TABLE = 3;
+
   private final List<Block> blocks = new ArrayList<>();
   private final Set<Feature> features = EnumSet.noneOf(Feature.class);
   private final List<Enclosure> enclosures = new ArrayList<>();
@@ -146,11 +149,6 @@ final class TextCollector {
     tables.push(new OpenTable());
   }
 
-  void cell(String text) {
-    append(text);
-    endCell();
-  }
-
   void endCell() {
     endCell("", false);
   }
@@ -195,7 +193,11 @@ final class TextCollector {
     OpenTable table = tables.pop();
     List<List<DocumentText.TableCell>> rows = table.columns.joined(table.rows);
     if (rows.stream().flatMap(List::stream).anyMatch(cell -> !cell.blocks().isEmpty())) {
-      add(new DocumentText.Table(rows));
+      Block whole = new DocumentText.Table(rows);
+      add(
+          tables.size() < DEEPEST_TABLE
+              ? whole
+              : new DocumentText.Paragraph(whole.text().replace("\t", " | "), "", whole.remarks()));
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.candour.document.read.table.Cell;
 import org.candour.document.read.table.Row;
 import org.candour.document.read.table.Sheet;
+import org.candour.document.read.table.SheetRemarks;
 import org.candour.document.read.table.TableFile;
 import org.candour.document.read.table.TableLimits;
 import org.candour.document.read.table.TableReader;
@@ -17,8 +18,6 @@ import org.candour.document.worker.UnreadableFileException.Reason;
 
 /** Reads the visible sheets, rows and columns of a workbook. */
 final class WorkbookText {
-  private static final String HIDDEN_SHEETS = "Hidden sheets are not read.";
-  private static final String HIDDEN_CELLS = "Hidden rows and columns are not read.";
   private static final Appearance STRUCK =
       new Appearance(
           false,
@@ -46,7 +45,7 @@ final class WorkbookText {
       if (sheet.rows().isEmpty()) {
         remarks.addAll(sheet.notes());
       } else if (sheet.hidden() && !text.keepsHidden()) {
-        remarks.add(HIDDEN_SHEETS);
+        remarks.add(SheetRemarks.HIDDEN_SHEETS);
       } else {
         read(sheet, text);
       }
@@ -66,7 +65,7 @@ final class WorkbookText {
                 row.hidden()
                     || sheet.hiddenColumns().stream()
                         .anyMatch(column -> !row.cell(column).isBlank()))) {
-      text.remark(HIDDEN_CELLS);
+      text.remark(SheetRemarks.HIDDEN_CELLS);
     }
     text.heading(sheet.name());
     text.startTable();

@@ -87,7 +87,7 @@ public record UploadReader(String partnership) {
     try {
       return this.<TableFile, UnreadableTableException>run(FileContent.of(file), FileTables::read);
     } catch (UnreadableFileException e) {
-      throw e.reason() == Reason.DAMAGED ? TableReader.damaged() : TableReader.tooLarge();
+      throw TableReader.refusal(e);
     } catch (IOException e) {
       throw new UnreadableTableException(BUSY, TRY_AGAIN);
     }

@@ -12,7 +12,7 @@ public final class VisibleText {
   public static final String BAR = "████";
 
   public static final String CONCEALED =
-      "Text that is hidden, blacked out or too faint or small to see is not read.";
+      "Text that seems to be hidden, blacked out or too faint or small to see is not read.";
   public static final String STRUCK = "Words that are struck through are left out.";
   public static final String SYMBOL =
       "A symbol could not be read. It is marked " + SymbolFonts.GAP + ".";

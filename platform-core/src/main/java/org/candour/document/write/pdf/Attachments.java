@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.document.read.table.SheetRemarks;
 import org.candour.document.read.text.DocumentFormat;
 import org.candour.document.read.text.DocumentText;
 import org.candour.document.read.text.DocumentText.Enclosure;
@@ -44,16 +45,14 @@ final class Attachments implements AutoCloseable {
           "None of this file’s text is printed, because a shape or picture in front of it may hide"
               + " part of it. To include the file, save it as a PDF and attach that.");
 
-  /** What a reader leaves out of the text, but a converted page shows as the file does. */
-  private static final Set<String> SHOWN_WHEN_CONVERTED =
+  /** A converted page shows all that the file does, so only these remarks still apply to it. */
+  private static final Set<String> ON_HIDDEN_CONTENT =
       Set.of(
-          Remarks.EQUATION,
-          Remarks.FOOTNOTE,
-          Remarks.NUMBER,
-          Remarks.TEXT_BOX,
-          Remarks.UNKNOWN_FORMAT,
-          VisibleText.STRUCK,
-          VisibleText.SYMBOL);
+          VisibleText.CONCEALED,
+          SheetRemarks.HIDDEN_SHEETS,
+          SheetRemarks.HIDDEN_CELLS,
+          SheetRemarks.UNDER_MERGE,
+          SheetRemarks.COMMENT);
 
   private final Conversions conversions;
   private final OtherScripts scripts;
@@ -152,7 +151,7 @@ final class Attachments implements AutoCloseable {
             FileContent.of(converted.get()),
             DocumentFormat.PDF,
             remarks,
-            notes.stream().filter(note -> !SHOWN_WHEN_CONVERTED.contains(note)).toList());
+            notes.stream().filter(ON_HIDDEN_CONTENT::contains).toList());
       } catch (UnreadableFileException e) {
         remarks.add(Remark.SIMPLIFIED); // the converter wrote a damaged PDF
       }
@@ -171,7 +170,8 @@ final class Attachments implements AutoCloseable {
     return new Prepared(
         List.of(),
         passages.isEmpty()
-            ? List.of(new Passage.Words("The file has no text that can be printed."))
+            ? List.of(
+                new Passage.Words("Candour found no text to print. Open the file to read it."))
             : passages,
         remarks,
         List.copyOf(notes),

@@ -132,17 +132,18 @@ public record Booklet(
     }
   }
 
-  /** The reason that a file cannot be printed. */
+  /** The reason that a file cannot be printed. The names are stored. */
   public enum UnprintableReason {
     KIND("Files of this kind are not printed."),
     TRANSCRIBED("Its answers are printed as the agency’s return."),
     LOCKED("It asks for a password."),
-    DAMAGED("It is damaged."),
+    DAMAGED("It is damaged, or Candour could not read it."),
     LONG("It has too many pages."),
     LARGE("It is too large."),
-    SLOW("It takes too much time or memory to read."),
+    /** Its worker gave no answer, for whatever reason. */
+    SLOW("Candour could not read it."),
     INTERACTIVE("It is an interactive form or a portfolio, whose content is not on its pages."),
-    CONCEALED("It has hidden content that cannot be removed from its pages.");
+    CONCEALED("It may have hidden content, which Candour cannot remove from its pages.");
 
     private final String displayText;
 

@@ -3,13 +3,12 @@ package org.candour.document.read.table;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Workbook;
+import org.candour.document.read.text.SampleFiles;
 
 /** Builds small office files for tests. */
 public final class TableSamples {
@@ -39,16 +38,10 @@ public final class TableSamples {
   }
 
   public static byte[] zip(Map<String, String> parts) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (ZipOutputStream zip = new ZipOutputStream(out)) {
-      for (Map.Entry<String, String> part : parts.entrySet()) {
-        zip.putNextEntry(new ZipEntry(part.getKey()));
-        zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return out.toByteArray();
+    return SampleFiles.zip(
+        parts.entrySet().stream()
+            .flatMap(part -> Stream.of(part.getKey(), part.getValue()))
+            .toArray(String[]::new));
   }
 
   /** Returns the parts of an Office Open XML package whose main part has an unusual name. */

@@ -14,6 +14,7 @@ class DocxTextTest {
   private static final String STYLES =
       """
    <styles><style styleId='Hidden'><rPr><vanish/></rPr></style>
+   <style><name val='No id'/><rPr><sz val='2'/></rPr></style>
    <style styleId='Heir'><basedOn val='Hidden'/></style>
    <style styleId='Loop'><basedOn val='Loop'/><rPr><novel/></rPr></style>
    <style styleId='Banner'><pPr><shd fill='002060'/></pPr><rPr><color val='FFFFFF'/></rPr></style>

@@ -34,6 +34,7 @@ import org.apache.poi.ss.usermodel.IndexedColors;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.Workbook;
+import org.candour.document.read.table.TableSamples;
 
 /** Small files of each format. Everything that they hide contains {@link #SECRET}. */
 public final class SampleFiles {
@@ -423,52 +424,50 @@ public final class SampleFiles {
   }
 
   /** Fills a workbook with a visible table and a hidden row, column and sheet. */
-  public static byte[] workbook(Workbook empty) throws IOException {
-    try (empty) {
-      Sheet sheet = empty.createSheet("Contacts");
-      List<List<String>> rows =
-          List.of(
-              List.of("Date", SECRET, "Event"),
-              List.of(SECRET, SECRET, SECRET),
-              List.of("3 May", SECRET, "Home visit"));
-      for (int i = 0; i < rows.size(); i++) {
-        Row row = sheet.createRow(i);
-        for (int column = 0; column < 3; column++) {
-          row.createCell(column).setCellValue(rows.get(i).get(column));
-        }
-      }
-      sheet.getRow(1).setZeroHeight(true);
-      sheet.setColumnHidden(1, true);
-      empty.createSheet(SECRET).createRow(0).createCell(0).setCellValue(SECRET);
-      empty.setSheetHidden(1, true);
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      empty.write(out);
-      return out.toByteArray();
-    }
+  public static byte[] workbook(Workbook empty) {
+    return TableSamples.workbook(
+        empty,
+        book -> {
+          Sheet sheet = book.createSheet("Contacts");
+          List<List<String>> rows =
+              List.of(
+                  List.of("Date", SECRET, "Event"),
+                  List.of(SECRET, SECRET, SECRET),
+                  List.of("3 May", SECRET, "Home visit"));
+          for (int i = 0; i < rows.size(); i++) {
+            Row row = sheet.createRow(i);
+            for (int column = 0; column < 3; column++) {
+              row.createCell(column).setCellValue(rows.get(i).get(column));
+            }
+          }
+          sheet.getRow(1).setZeroHeight(true);
+          sheet.setColumnHidden(1, true);
+          book.createSheet(SECRET).createRow(0).createCell(0).setCellValue(SECRET);
+          book.setSheetHidden(1, true);
+        });
   }
 
   /** Fills a workbook with black text on black, white on white, and a legible white on black. */
-  public static byte[] blackedOutWorkbook(Workbook empty) throws IOException {
-    try (empty) {
-      Row row = empty.createSheet("Contacts").createRow(0);
-      Font white = empty.createFont();
-      white.setColor(IndexedColors.WHITE.getIndex());
-      for (int column = 0; column < 3; column++) {
-        CellStyle style = empty.createCellStyle();
-        if (column < 2) {
-          style.setFillPattern(FillPatternType.SOLID_FOREGROUND);
-          style.setFillForegroundColor(IndexedColors.BLACK.getIndex());
-        }
-        if (column != 1) {
-          style.setFont(white);
-        }
-        row.createCell(column).setCellValue(column == 0 ? "Informant" : SECRET);
-        row.getCell(column).setCellStyle(style);
-      }
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      empty.write(out);
-      return out.toByteArray();
-    }
+  public static byte[] blackedOutWorkbook(Workbook empty) {
+    return TableSamples.workbook(
+        empty,
+        book -> {
+          Row row = book.createSheet("Contacts").createRow(0);
+          Font white = book.createFont();
+          white.setColor(IndexedColors.WHITE.getIndex());
+          for (int column = 0; column < 3; column++) {
+            CellStyle style = book.createCellStyle();
+            if (column < 2) {
+              style.setFillPattern(FillPatternType.SOLID_FOREGROUND);
+              style.setFillForegroundColor(IndexedColors.BLACK.getIndex());
+            }
+            if (column != 1) {
+              style.setFont(white);
+            }
+            row.createCell(column).setCellValue(column == 0 ? "Informant" : SECRET);
+            row.getCell(column).setCellStyle(style);
+          }
+        });
   }
 
   /** Fills a presentation with a visible slide, a text box beside it and a hidden slide. */

@@ -18,6 +18,7 @@ import org.apache.poi.hslf.usermodel.HSLFSlideShow;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.candour.document.read.text.Remarks;
 import org.candour.document.read.text.SampleFiles;
 import org.candour.document.write.convert.OfficeConverter;
 import org.candour.document.write.pdf.Booklet.Part;
@@ -86,11 +87,17 @@ class AttachedDocumentTest {
   }
 
   @Test
-  void plain_text_is_printed_as_it_is() throws IOException {
+  void plain_text_and_tables_within_tables_are_printed_in_full() throws IOException {
+    String nested = SampleFiles.table(SampleFiles.tableRow("3 May", "Home visit"));
+    for (int depth = 1; depth < 8; depth++) {
+      nested = SampleFiles.table("<w:tr><w:tc>" + nested + "<w:p><w:oMath/></w:p></w:tc></w:tr>");
+    }
     PrintedFile pack =
-        PrintedFile.of(attached("A.txt", "text/plain", "Zoë\0was seen".getBytes(UTF_8)));
+        PrintedFile.of(
+            attached("A.txt", "text/plain", "Zoë\0was seen".getBytes(UTF_8)),
+            attached(SampleFiles.docx(nested)));
 
-    assertThat(pack.text()).contains("Zoë was seen");
+    assertThat(pack.text()).contains("Zoë was seen", "3 May | Home visit", Remarks.EQUATION);
     assertThat(pack.place().remarks()).isEmpty();
   }
 

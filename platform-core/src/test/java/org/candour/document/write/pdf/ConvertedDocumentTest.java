@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.document.read.text.SampleFiles.SECRET;
 import static org.candour.document.write.pdf.PrintedFile.attached;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.candour.document.read.table.SheetRemarks;
+import org.candour.document.read.table.TableSamples;
 import org.candour.document.read.text.SampleFiles;
 import org.candour.document.read.text.TextExtractor;
 import org.candour.document.read.visible.VisibleText;
@@ -29,7 +31,7 @@ class ConvertedDocumentTest {
       Optional.of(new OfficeConverter(LibreOffice.program(), Duration.ofMinutes(3)));
 
   @Test
-  void a_word_file_is_printed_with_its_layout_and_without_what_it_hides() throws IOException {
+  void an_office_file_is_printed_with_its_layout_and_without_what_it_hides() throws IOException {
     PrintedFile pack =
         PrintedFile.of(
             CONVERTER,
@@ -42,10 +44,18 @@ class ConvertedDocumentTest {
                         + SECRET
                         + "</w:delText></w:r></w:del>"
                         + "<w:r><w:object><o:OLEObject xmlns:o='urn:schemas-microsoft-com:office:office' Type='Embed'/></w:object></w:r></w:p>")),
-            attached(SampleFiles.wordReturn()));
+            attached(SampleFiles.wordReturn()),
+            attached(
+                workbook(
+                    sheet -> {
+                      sheet.getHeader().setCenter("Ward 3");
+                      TableSamples.addRow(sheet, 1, SECRET);
+                      sheet.getRow(1).setZeroHeight(true);
+                    })));
 
     assertThat(pack.place().pages()).isEqualTo(1);
-    assertThat(pack.text()).doesNotContain(SECRET);
+    assertThat(pack.text()).contains("Ward 3").doesNotContain(SECRET);
+    assertThat(pack.places.get(2).notes()).containsExactly(SheetRemarks.HIDDEN_CELLS);
     assertThat(pack.place().remarks())
         .containsExactlyInAnyOrder(Remark.TRACKED_CHANGES, Remark.EMBEDDED_FILES);
     assertThat(pack.place().notes()).contains(VisibleText.CONCEALED);
@@ -85,25 +95,23 @@ class ConvertedDocumentTest {
   void a_workbook_that_would_lose_rows_or_columns_on_paper_is_printed_as_a_table()
       throws IOException {
     PrintedFile pack =
-        PrintedFile.of(CONVERTER, attached(workbook(true)), attached(workbook(false)));
+        PrintedFile.of(
+            CONVERTER,
+            attached(workbook(sheet -> sheet.getWorkbook().setPrintArea(0, "$A$1:$A$1"))),
+            attached(workbook(sheet -> sheet.getRow(0).createCell(30).setCellValue("Far"))));
 
     for (Place place : pack.places) {
       assertThat(pack.text(place)).contains("Outcome", "simplified");
     }
   }
 
-  private static byte[] workbook(boolean printArea) throws IOException {
-    try (XSSFWorkbook workbook = new XSSFWorkbook()) {
-      Sheet sheet = workbook.createSheet();
-      sheet.createRow(0).createCell(0).setCellValue("Date");
-      sheet.getRow(0).createCell(printArea ? 1 : 30).setCellValue("Outcome");
-      if (printArea) {
-        workbook.setPrintArea(0, "$A$1:$A$1");
-      }
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      workbook.write(out);
-      return out.toByteArray();
-    }
+  private static byte[] workbook(Consumer<Sheet> change) {
+    return TableSamples.workbook(
+        new XSSFWorkbook(),
+        workbook -> {
+          TableSamples.addRow(workbook.createSheet(), 0, "Date", "Outcome");
+          change.accept(workbook.getSheetAt(0));
+        });
   }
 
   @Test
