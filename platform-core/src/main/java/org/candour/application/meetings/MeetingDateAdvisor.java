@@ -15,15 +15,15 @@ import org.candour.engine.cases.FollowingSteps;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
- * Warns about a proposed meeting date while it can still be changed: it is a non-working day, or
- * leaves no time for a step that must follow.
+ * Warns about a proposed meeting date while it can still be changed: it has passed, is a
+ * non-working day, or leaves no time for a step that must follow.
  */
 record MeetingDateAdvisor(RequestContext request) {
 
   Map<LocalDate, List<String>> of(Assessment of, AgendaCommand.ListItem item, Set<LocalDate> days) {
     Map<LocalDate, List<String>> warningsByDay = new LinkedHashMap<>();
     for (LocalDate day : days) {
-      List<String> warnings = new ArrayList<>(closed(day).toList());
+      List<String> warnings = new ArrayList<>(ofDay(day).toList());
       warnings.addAll(following(of, item.review(), item.step(), day).toList());
       if (!warnings.isEmpty()) {
         warningsByDay.put(day, warnings);
@@ -33,12 +33,12 @@ record MeetingDateAdvisor(RequestContext request) {
   }
 
   List<String> of(LocalDate day) {
-    return closed(day).toList();
+    return ofDay(day).toList();
   }
 
   /** Returns the warnings for every case on the agenda that the caller can access. */
   List<String> of(MeetingView view, LocalDate day) {
-    List<String> warnings = new ArrayList<>(closed(day).toList());
+    List<String> warnings = new ArrayList<>(ofDay(day).toList());
     view.status().items().stream()
         .filter(item -> item.concluded().isEmpty())
         .forEach(item -> warnings.addAll(of(item, day).toList()));
@@ -56,7 +56,11 @@ record MeetingDateAdvisor(RequestContext request) {
                     .map(message -> "Case " + row.reference() + ": " + message));
   }
 
-  private Stream<String> closed(LocalDate day) {
+  private Stream<String> ofDay(LocalDate day) {
+    if (day.isBefore(LondonTime.dayOf(request.now()))) {
+      return Stream.of(
+          LondonTime.format(day) + " has passed. No invitations are sent for a past meeting.");
+    }
     return request.data().calendar().closed(day).stream()
         .map(why -> LondonTime.format(day) + " is not a working day: " + why + ".");
   }

@@ -19,6 +19,7 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScheduleCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.EntryBasis;
@@ -155,25 +156,21 @@ class MeetingReschedulingTest {
   }
 
   @Test
-  void to_a_non_working_day_warns_first(TestStore db) {
+  void to_a_non_working_or_past_day_warns_first(TestStore db) {
     Planned planned = Planned.on(db);
     PanelFixture panel = planned.panel();
     LocalDate saturday = LocalDate.of(2026, 1, 24);
+    MeetingService meetings = panel.casework().meetings();
+    TenantUser manager = panel.user("manager");
+    List<String> closed = List.of("24 January 2026 is not a working day: Saturday.");
+    var item = new AgendaCommand.ListItem(planned.reference(), "review-1", "what-next");
 
+    assertEquals(closed, meetings.dateWarnings(manager, "panel", planned.meeting(), saturday));
     assertEquals(
-        List.of("24 January 2026 is not a working day: Saturday."),
-        panel
-            .casework()
-            .meetings()
-            .dateWarnings(panel.user("manager"), "panel", planned.meeting(), saturday));
+        Map.of(saturday, closed),
+        meetings.dateWarnings(manager, item, Set.of(saturday, LATER.day())));
     assertEquals(
-        Map.of(saturday, List.of("24 January 2026 is not a working day: Saturday.")),
-        panel
-            .casework()
-            .meetings()
-            .dateWarnings(
-                panel.user("manager"),
-                new AgendaCommand.ListItem(planned.reference(), "review-1", "what-next"),
-                Set.of(saturday, LATER.day())));
+        List.of("20 January 2025 has passed. No invitations are sent for a past meeting."),
+        meetings.dateWarnings(manager, LocalDate.of(2025, 1, 20)));
   }
 }

@@ -77,6 +77,7 @@ public record AssignmentNotifier(
         .map(JournalEntry::event)
         .filter(SittingPlanned.class::isInstance)
         .map(SittingPlanned.class::cast)
+        .filter(planned -> !wasListed(planned.item(), earlier))
         .forEach(planned -> listed(planned, recipients));
     entries.stream()
         .filter(entry -> entry.event() instanceof NoticeSent)
@@ -195,10 +196,13 @@ public record AssignmentNotifier(
         .map(assessment -> new DerivedCase(caseFile(entries), assessment));
   }
 
-  /**
-   * Notifies a body's members of an item that is added after they were invited. Rescheduling the
-   * meeting keeps its items and does not notify them again.
-   */
+  /** Rescheduling a meeting plans each of its items again, which is no news. */
+  private static boolean wasListed(String item, List<JournalEntry> earlier) {
+    return earlier.stream()
+        .anyMatch(entry -> entry.event() instanceof SittingPlanned old && old.item().equals(item));
+  }
+
+  /** Notifies a body's members of an item that is added after they were invited. */
   private void listed(SittingPlanned sittingPlanned, TaskRecipients recipients) {
     Set<PersonId> invited =
         new MeetingInvitationNotifier(mailEnqueuer())

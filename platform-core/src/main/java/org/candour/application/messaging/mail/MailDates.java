@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 
-/** Formats dates for emails, which are read within days and so omit the year. */
+/** Formats dates for emails, which are read within days and so mostly omit the year. */
 final class MailDates {
   private static final DateTimeFormatter SHORT = DateTimeFormatter.ofPattern("d MMMM", Locale.UK);
   private static final DateTimeFormatter FULL =
@@ -33,6 +33,11 @@ final class MailDates {
   /** Formats a time for the text: Tuesday 26 January at 10am. */
   static String full(EventTime time) {
     return full(time.day()) + timeOfDay(time);
+  }
+
+  /** Formats a time that may be far ahead: Tuesday 26 January 2027 at 10am. */
+  static String withYear(EventTime time) {
+    return full(time.day()) + " " + time.day().getYear() + timeOfDay(time);
   }
 
   /** Formats a deadline, with its time unless it is the end of a day: 5pm on Tuesday 19 January. */

@@ -12,7 +12,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.journal.MeetingEvent.MeetingLinked;
@@ -138,15 +137,11 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
             .map(JournalEntry::event)
             .filter(
                 event ->
-                    isMove(event, meeting)
+                    (event instanceof MeetingMoved moved && moved.meeting().equals(meeting))
                         || (event instanceof MeetingLinked meetingLinked
                             && meetingLinked.meeting().equals(meeting))
                         || (event instanceof MeetingCalledOff off && off.meeting().equals(meeting)))
             .count();
-  }
-
-  private static boolean isMove(JournalEvent event, String meeting) {
-    return event instanceof MeetingMoved moved && moved.meeting().equals(meeting);
   }
 
   /**
@@ -159,7 +154,11 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     String meeting = row.about().substring(slash + 1);
     InvitationRevision revision = InvitationRevision.of(row);
     PartnershipData.StoredJournal journal = journal(body);
-    if (!isCurrent(row, messages(body, meeting))
+    List<OutboxRow> own =
+        messages(body, meeting).stream()
+            .filter(other -> other.person().equals(row.person()))
+            .toList();
+    if (!isCurrent(revision, own)
         || (!revision.isRemoval() && revision.changes() != changes(meeting, journal.entries()))) {
       return Optional.empty();
     }
@@ -173,7 +172,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
                     meeting,
                     body,
                     revision.sequence(),
-                    kind(revision, status, journal.entries()),
+                    kind(revision, status, own),
                     status.startsAt(),
                     status.mode(),
                     status.bodyName(),
@@ -182,10 +181,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
                         : MeetingDetails.of(meeting, journal.entries())));
   }
 
-  private static boolean isCurrent(OutboxRow row, List<OutboxRow> messages) {
-    InvitationRevision revision = InvitationRevision.of(row);
-    List<OutboxRow> own =
-        messages.stream().filter(other -> other.person().equals(row.person())).toList();
+  private static boolean isCurrent(InvitationRevision revision, List<OutboxRow> own) {
     return own.stream()
             .allMatch(other -> InvitationRevision.of(other).sequence() <= revision.sequence())
         && (!revision.isRemoval()
@@ -200,16 +196,17 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
   }
 
   private static RenderedMail.Invitation.Kind kind(
-      InvitationRevision revision, MeetingStatus meeting, List<JournalEntry> journal) {
+      InvitationRevision revision, MeetingStatus meeting, List<OutboxRow> own) {
     if (meeting.cancelled()) {
       return RenderedMail.Invitation.Kind.CANCELLED;
     }
     if (revision.isRemoval()) {
       return RenderedMail.Invitation.Kind.REMOVED;
     }
-    return journal.stream()
-            .anyMatch(entry -> entry.effective() && isMove(entry.event(), meeting.meeting()))
-        ? RenderedMail.Invitation.Kind.MOVED
+    return own.stream()
+            .filter(other -> other.state() == OutboxRow.State.SENT)
+            .anyMatch(sent -> InvitationRevision.of(sent).turns() == revision.turns())
+        ? RenderedMail.Invitation.Kind.UPDATED
         : RenderedMail.Invitation.Kind.INVITED;
   }
 }

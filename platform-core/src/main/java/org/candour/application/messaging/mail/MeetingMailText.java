@@ -18,7 +18,7 @@ final class MeetingMailText {
 
   static MailItem invitation(RenderedMail.Invitation meeting) {
     String title = meeting.title() + ", " + MailDates.brief(meeting.startsAt());
-    String when = MailDates.full(meeting.startsAt());
+    String when = MailDates.withYear(meeting.startsAt());
     List<String> path = List.of("meetings", meeting.body(), meeting.uid());
     if (meeting.kind() == RenderedMail.Invitation.Kind.REMOVED) {
       return MailItem.of(
@@ -36,18 +36,21 @@ final class MeetingMailText {
           "The meeting on " + when + " is cancelled. You do not need to do anything.",
           new MailItem.Link("See the meeting", path));
     }
+    boolean updated = meeting.kind() == RenderedMail.Invitation.Kind.UPDATED;
     return MailItem.of(
         MailKind.MEETING,
-        (meeting.moved() ? "Rescheduled: " : "Invitation: ") + title,
-        (meeting.moved() ? "The meeting has moved to " : "You are invited to a meeting on ")
+        (updated ? "Updated: " : "Invitation: ") + title,
+        (updated
+                ? "The meeting’s details have changed. It is on "
+                : "You are invited to a meeting on ")
             + when
             + ", "
             + place(meeting.mode())
             + "."
             + whereToFind(meeting.details()),
         new MailItem.Link(
-            meeting.moved()
-                ? "Please confirm again whether you can attend"
+            updated
+                ? "If the date or time has changed, please confirm again whether you can attend"
                 : "Please confirm whether you can attend",
             path),
         APOLOGIES);

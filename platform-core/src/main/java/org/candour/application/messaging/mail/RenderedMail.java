@@ -114,7 +114,8 @@ public record RenderedMail(
     /** What the message tells its recipient. */
     public enum Kind {
       INVITED,
-      MOVED,
+      /** The recipient was invited, and the time or place has since changed. */
+      UPDATED,
       CANCELLED,
       /** The meeting goes ahead, but the recipient is no longer expected. */
       REMOVED
@@ -123,10 +124,6 @@ public record RenderedMail(
     /** Whether the message takes the meeting out of the recipient's calendar. */
     public boolean cancelled() {
       return kind == Kind.CANCELLED || kind == Kind.REMOVED;
-    }
-
-    public boolean moved() {
-      return kind == Kind.MOVED;
     }
   }
 }

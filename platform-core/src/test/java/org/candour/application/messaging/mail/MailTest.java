@@ -505,19 +505,8 @@ class MailTest {
   @Test
   void people_are_invited_to_a_meeting_and_told_when_it_is_moved_or_called_off(TestStore db) {
     PanelFixture panel = withEmailAddresses(db, "director", "officer");
-    AtInstant starts = new AtInstant(Instant.parse("2026-01-19T10:00:00Z"));
-    String meeting =
-        done(panel
-                .casework()
-                .meetings()
-                .call(
-                    panel.user("manager"),
-                    "panel",
-                    starts,
-                    MeetingMode.REMOTE,
-                    CommandOptions.now()))
-            .status()
-            .meeting();
+    AtInstant starts = new AtInstant(PanelFixture.TEN);
+    String meeting = booked(panel);
     List<RenderedMail> invited = sent(panel, minutes(3));
     assertEquals(List.of("director: Invitation: Review Panel, 19 January at 10am"), lines(invited));
     RenderedMail.Invitation first = invited.get(0).invitation().orElseThrow();
@@ -667,5 +656,10 @@ class MailTest {
     panel.execute(
         meeting, CommandOptions.now(), new AgendaCommand.ListItem(second, "review-1", "what-next"));
     assertThat(lines(sent(panel, minutes(3)))).singleElement().asString().contains("On the agenda");
+    AtInstant later = new AtInstant(PanelFixture.TEN.plusSeconds(3600));
+    panel.execute(meeting, CommandOptions.now(), new ScheduleCommand.MoveMeeting(later));
+    List<RenderedMail> moved = sent(panel, minutes(3));
+    assertThat(lines(moved)).containsExactly("director: Updated: Review Panel, 19 January at 11am");
+    assertThat(moved.get(0).opening().toString()).contains("Monday 19 January 2026 at 11am");
   }
 }
