@@ -1,5 +1,6 @@
 package org.candour.engine.actions;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.appointment.Appointment;
@@ -39,11 +40,14 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
   public boolean isAssignedTo(PersonId person, ActionStatus action, boolean hasCaseAccess) {
     return !excluded.contains(person)
         && authority.represents(person, action.agency())
-        && action
-            .person()
-            .filter(named -> authority.represents(named, action.agency()))
+        && assignee(action)
             .map(person::equals)
             .orElseGet(() -> hasCaseAccess || isDefaultOwner(person, action.agency()));
+  }
+
+  /** Returns the person who is named as the action's owner, unless they have left its agency. */
+  public Optional<PersonId> assignee(ActionStatus action) {
+    return action.person().filter(named -> authority.represents(named, action.agency()));
   }
 
   /** Returns those who have left an agency. Their actions pass to the agency as a whole. */

@@ -10,7 +10,6 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -78,10 +77,8 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
   }
 
   private static String describeOverdue(CaseView view, ActionStatus action) {
-    String person =
-        action.person().map(id -> PersonNames.nameOf(view.names(), id) + ", ").orElse("");
     String agency = action.ownerIn(view.framework().register());
-    return "Overdue: " + action.description().displayText() + " (" + person + agency + ")";
+    return "Overdue: " + action.description().displayText() + " (" + agency + ")";
   }
 
   private static Stream<String> unchanged(ActionPlan plan, ActionStatus action) {

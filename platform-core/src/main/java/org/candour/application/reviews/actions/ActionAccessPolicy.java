@@ -117,7 +117,7 @@ public record ActionAccessPolicy(RequestContext request) {
         .collect(Collectors.toSet());
   }
 
-  private Authority authority() {
+  Authority authority() {
     return Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 

@@ -20,6 +20,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * @param inActionLog whether the reference is that of an action log
  * @param inCase whether the viewer has access to the action's case
  * @param owner the name of the responsible agency
+ * @param assignee the responsible person; empty if they have left with the action still open
  * @param recommendation the text of the recommendation it responds to; empty without case access
  * @param origin the names of the originating review and step
  * @param evidence the names of the attached files
@@ -34,6 +35,7 @@ public record ActionView(
     boolean inCase,
     ActionStatus action,
     String owner,
+    Optional<PersonId> assignee,
     Optional<String> recommendation,
     List<String> origin,
     List<String> evidence,
@@ -91,7 +93,7 @@ public record ActionView(
 
   /** Returns the owning agency, preceded by the responsible person if there is one. */
   public String ownerName() {
-    return action.person().map(person -> name(person) + ", ").orElse("") + owner;
+    return assignee.map(person -> name(person) + ", ").orElse("") + owner;
   }
 
   /**

@@ -3,6 +3,7 @@ package org.candour.application.reviews.actions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.Update;
 
@@ -38,6 +40,7 @@ record ActionViewBuilder(RequestContext request) {
         seen.whole(),
         action,
         action.ownerIn(request.caller().framework().register()),
+        action.state().isOpen() ? owners().assignee(action) : action.person(),
         action
             .recommendation()
             .flatMap(seen.plan()::recommendation)
@@ -55,6 +58,10 @@ record ActionViewBuilder(RequestContext request) {
             .collect(Collectors.toMap(Function.identity(), names::get)),
         seen.actions().typeOf(action).flatMap(action::checkDue),
         seen.actions().typeOf(action).flatMap(action::typeIn));
+  }
+
+  private ActionOwners owners() {
+    return new ActionOwners(new ActionAccessPolicy(request).authority(), Set.of());
   }
 
   private static List<String> evidence(

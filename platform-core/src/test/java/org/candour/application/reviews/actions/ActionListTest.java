@@ -163,6 +163,8 @@ class ActionListTest {
                 Optional.of("Train the staff."),
                 List.of(all.action("Hold a briefing.", "schools", Optional.of(teacher), 40))));
     assertEquals(List.of("action-1"), all.ownOf("head"));
+    ActionView named = all.action("manager", "action-3").orElseThrow();
+    assertEquals(named.name(teacher) + ", " + named.owner(), named.ownerName());
 
     db.run(
         tx -> {
@@ -182,6 +184,7 @@ class ActionListTest {
         });
 
     assertEquals(List.of("action-1", "action-3"), all.ownOf("head"));
+    assertEquals(named.owner(), all.action("manager", "action-3").orElseThrow().ownerName());
     assertEquals(List.of(), all.ownOf("clerk"));
   }
 

@@ -81,7 +81,7 @@ public class ActionController extends AbstractController {
   private Response handle(FormData sent) {
     ActionView view = open();
     ActionStatus action = view.action();
-    FormData data = sent.is("do", "change") ? sent : withOwnerAndDueDate(sent, action);
+    FormData data = sent.is("do", "change") ? sent : withOwnerAndDueDate(sent, view);
     FormFlow flow = flow(view, null).reloading(() -> flow(open(), null));
     String url = ActionPage.url(view.caller(), view.reference(), action);
     return switch (data.text("do")) {
@@ -167,14 +167,14 @@ public class ActionController extends AbstractController {
         REASON.find(data).orElse(""));
   }
 
-  private static FormData withOwnerAndDueDate(FormData data, ActionStatus action) {
-    return data.with(OWNER.name(), ActionOwner.code(action.agency(), action.person()))
-        .with(BY.name(), action.by());
+  private static FormData withOwnerAndDueDate(FormData data, ActionView view) {
+    return data.with(OWNER.name(), ActionOwner.code(view.action().agency(), view.assignee()))
+        .with(BY.name(), view.action().by());
   }
 
   private FormFlow flow(ActionView view, @Nullable String done) {
     return FormFlow.of(form -> page(view, done))
-        .editing(withOwnerAndDueDate(FormData.empty(), view.action()))
+        .editing(withOwnerAndDueDate(FormData.empty(), view))
         .refusals(reasons -> reasons.stream().map(ActionController::atControl).toList());
   }
 

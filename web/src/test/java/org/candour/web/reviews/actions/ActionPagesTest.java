@@ -109,6 +109,7 @@ class ActionPagesTest {
         true,
         view.assessment().plan().actions().get(0),
         "The police",
+        Optional.empty(),
         Optional.of("Tell <each other> sooner."),
         List.of("Rapid review"),
         List.of("Figures.xlsx"),
