@@ -67,8 +67,7 @@ public record CaseListPage(
       SearchResults results, Caller caller, String text, CaseListFilter filter, Instant now) {
     String base = Urls.of("p", caller.user().partnership().value());
     ListRows.Page<ListRows.CaseRow> page = results.cases();
-    boolean onlyThisPage =
-        (!results.notSearched().isEmpty() || !filter.isEmpty()) && page.pages() > 1;
+    boolean onlyThisPage = !results.notSearched().isEmpty() && page.pages() > 1;
     return new CaseListPage(
         base,
         text,
@@ -120,13 +119,13 @@ public record CaseListPage(
   }
 
   /**
-   * Builds the spreadsheet query. Filtered lists and the results of a search are requested by
-   * reference, so that no name appears in a URL.
+   * Builds the spreadsheet query. The results of a search are requested by reference, so that no
+   * name appears in a URL.
    */
   private static String spreadsheetQuery(
       List<ListRows.CaseRow> rows, String text, CaseListFilter filter) {
-    return filter.isEmpty() && rows.stream().allMatch(row -> row.found().isEmpty())
-        ? "text=" + Urls.encode(text)
+    return rows.stream().allMatch(row -> row.found().isEmpty())
+        ? CaseListFilters.query(filter) + "text=" + Urls.encode(text)
         : rows.stream()
             .map(row -> "case=" + Urls.encode(row.reference()))
             .collect(Collectors.joining("&"));

@@ -25,6 +25,7 @@ import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.ReviewStatisticsWorkbook;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
+import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.application.work.worklist.ListService;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.http.DownloadResponses;
@@ -46,7 +47,8 @@ public class SpreadsheetsResource extends AbstractResource {
   @Path("cases")
   @RateLimited(RateLimit.EXPORT)
   public Response cases(@QueryParam("text") @DefaultValue("") String text) {
-    return DownloadResponses.workbook(listService.casesFile(tenantUser(), text, List.of()));
+    return DownloadResponses.workbook(
+        listService.casesFile(tenantUser(), text, CaseListFilter.NONE, List.of()));
   }
 
   /** Exports deadlines, soonest first. */

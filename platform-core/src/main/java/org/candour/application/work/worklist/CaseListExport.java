@@ -20,7 +20,8 @@ import org.candour.engine.assessment.Delay;
  * @param text the prefix of the case references; empty matches all
  * @param found the references of the cases to export; empty means all
  */
-record CaseListExport(QueryRunner queries, TenantUser user, String text, List<String> found)
+record CaseListExport(
+    QueryRunner queries, TenantUser user, String text, CaseListFilter filter, List<String> found)
     implements SpreadsheetWriter.Content {
   /** The number of rows read per transaction. */
   static final int BATCH_SIZE = 1_000;
@@ -44,7 +45,7 @@ record CaseListExport(QueryRunner queries, TenantUser user, String text, List<St
   private void writeAll(SpreadsheetWriter.Sheet sheet) throws IOException {
     WorkListQueries.CaseBatch caseBatch = older(text, "");
     while (!caseBatch.rows().isEmpty()) {
-      write(sheet, caseBatch.rows());
+      write(sheet, caseBatch.rows().stream().filter(filter::matches).toList());
       caseBatch = older(text, caseBatch.last());
     }
   }

@@ -2,6 +2,7 @@ package org.candour.application.work.worklist;
 
 import java.util.List;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.progress.ReviewFilter;
 
 /**
@@ -23,6 +24,14 @@ public record CaseListFilter(String status, ReviewFilter reviews, boolean passed
       return List.of(status, JournalWriter.PASSED_ON);
     }
     return status.isEmpty() ? List.of() : List.of(status);
+  }
+
+  boolean matches(ListRows.CaseRow row) {
+    return (status.isEmpty() || statuses().contains(row.status()))
+        && (reviews.equals(ReviewFilter.NONE)
+            || row.reviews().stream()
+                .map(ListRows.ReviewLine::progress)
+                .anyMatch(reviews::matches));
   }
 
   public boolean isEmpty() {

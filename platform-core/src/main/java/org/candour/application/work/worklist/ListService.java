@@ -213,9 +213,10 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
    * @param text the prefix of the case references; empty matches all
    * @param found the references of cases found by another search; empty means all
    */
-  public SpreadsheetDownload casesFile(TenantUser user, String text, List<String> found) {
+  public SpreadsheetDownload casesFile(
+      TenantUser user, String text, CaseListFilter filter, List<String> found) {
     return new SpreadsheetDownload(
-        "cases-" + today(), new CaseListExport(queries, user, text, found));
+        "cases-" + today(), new CaseListExport(queries, user, text, filter, found));
   }
 
   /** Exports deadlines as a spreadsheet, both in cases and outside them. */

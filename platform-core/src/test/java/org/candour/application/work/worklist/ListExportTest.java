@@ -21,6 +21,7 @@ import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.document.write.xlsx.WorkbookReadBack;
@@ -52,8 +53,9 @@ class ListExportTest {
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    ListService lists = at.casework().lists();
     BulkCaseInserter.openCases(db, 0, 1_100);
-    List<String> references = column(at.casework().lists().casesFile(ann, "", List.of()), 0);
+    List<String> references = column(lists.casesFile(ann, "", CaseListFilter.NONE, List.of()), 0);
     assertEquals(1_101, new HashSet<>(references).size());
     assertEquals(1_101, references.size());
     List<String> bulk =
@@ -62,12 +64,19 @@ class ListExportTest {
     assertEquals("B-0", bulk.get(1_099));
     assertEquals(
         List.of(at.reference()),
-        column(at.casework().lists().casesFile(ann, at.reference(), List.of()), 0));
+        column(lists.casesFile(ann, at.reference(), CaseListFilter.NONE, List.of()), 0));
     assertEquals(
         List.of("B-7", at.reference()),
         column(
-            at.casework().lists().casesFile(ann, "", List.of("B-7", at.reference(), "nowhere")),
+            lists.casesFile(
+                ann, "", CaseListFilter.NONE, List.of("B-7", at.reference(), "nowhere")),
             0));
+    CaseListFilter live = new CaseListFilter("open", ReviewFilter.NONE);
+    assertEquals(references, column(lists.casesFile(ann, "", live, List.of()), 0));
+    String type =
+        lists.cases(ann, at.reference(), 1).rows().get(0).reviews().get(0).progress().type();
+    CaseListFilter ofType = new CaseListFilter("", new ReviewFilter(type, "", ""));
+    assertEquals(List.of(at.reference()), column(lists.casesFile(ann, "", ofType, List.of()), 0));
   }
 
   @Test
@@ -115,11 +124,13 @@ class ListExportTest {
     String reference = DecidedCase.referred(at);
     at.holds("head", "schools");
     TenantUser head = at.user("head");
-    assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of())));
-    assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of(reference))));
+    ListService lists = at.casework().lists();
+    assertEquals(List.of(), rows(lists.casesFile(head, "", CaseListFilter.NONE, List.of())));
+    assertEquals(
+        List.of(), rows(lists.casesFile(head, "", CaseListFilter.NONE, List.of(reference))));
     assertFalse(rows(at.casework().lists().dueFile(head, ALL)).toString().contains(reference));
     TenantUser manager = at.user("manager");
-    assertEquals(1, rows(at.casework().lists().casesFile(manager, "", List.of())).size());
+    assertEquals(1, rows(lists.casesFile(manager, "", CaseListFilter.NONE, List.of())).size());
     assertTrue(rows(at.casework().lists().dueFile(manager, ALL)).toString().contains(reference));
   }
 

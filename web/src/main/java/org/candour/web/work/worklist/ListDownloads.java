@@ -10,6 +10,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.progress.ReviewFilter;
+import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
@@ -35,10 +37,16 @@ public class ListDownloads extends AbstractController {
   @Path("cases")
   @RateLimited(RateLimit.EXPORT)
   public Response cases(
-      @QueryParam("text") @DefaultValue("") String text, @QueryParam("case") List<String> found) {
+      @QueryParam("text") @DefaultValue("") String text,
+      @QueryParam("status") @DefaultValue("") String status,
+      @QueryParam("type") @DefaultValue("") String type,
+      @QueryParam("stage") @DefaultValue("") String stage,
+      @QueryParam("outcome") @DefaultValue("") String outcome,
+      @QueryParam("case") List<String> found) {
+    CaseListFilter filter = new CaseListFilter(status, new ReviewFilter(type, stage, outcome));
     return DownloadResponses.workbook(
         listService.casesFile(
-            caller().user(), text, found.stream().limit(PageOfCases.SIZE).toList()));
+            caller().user(), text, filter, found.stream().limit(PageOfCases.SIZE).toList()));
   }
 
   /** Downloads the deadlines as the work list shows them. */
