@@ -49,17 +49,19 @@ record Answers(Dice dice, LocalDate today) {
         type.referral().facts().stream().sorted().map(framework.facts()::get).toList();
     return Stream.generate(() -> draw(fields, births))
         .limit(DRAWS)
-        .filter(facts -> type.onlyWhen().map(when -> holds(when, facts)).orElse(true))
+        .filter(facts -> type.onlyWhen().map(when -> holds(when, new Facts(facts))).orElse(true))
         .max(
             Comparator.comparingLong(
                 facts ->
-                    type.tests().stream().filter(test -> holds(test.criterion(), facts)).count()))
+                    type.tests().stream()
+                        .filter(test -> holds(test.criterion(), new Facts(facts)))
+                        .count()))
         .orElseThrow(
             () -> new AssertionError("The referral form cannot make a case for " + type.id()));
   }
 
-  private static boolean holds(Criterion criterion, Map<String, Value> facts) {
-    return criterion.evaluate(new Facts(facts)).answer() == Answer.YES;
+  static boolean holds(Criterion criterion, Facts facts) {
+    return criterion.evaluate(facts).answer() == Answer.YES;
   }
 
   private Map<String, Value> draw(List<Field> fields, Set<String> births) {

@@ -67,7 +67,6 @@ final class Imports {
   private final Map<String, TalliedAction> actions = new HashMap<>();
 
   private final Map<PastItem.Tracked, TalliedAction> withOwners = new LinkedHashMap<>();
-  private int reviews;
 
   Imports(World world) {
     this.world = world;
@@ -103,12 +102,13 @@ final class Imports {
       review.published = ifPast(decided.plusDays(250));
     }
     decide(review, decided);
-    return save("PAST-" + ++reviews, review);
+    return save(world.tally().nextImport(), review);
   }
 
   /** Imports a referral that has had no decision, and returns its reference. */
   String undecided(LocalDate received) {
-    return save("PAST-" + ++reviews, new TalliedReview(world.dice().pick(types()), received));
+    return save(
+        world.tally().nextImport(), new TalliedReview(world.dice().pick(types()), received));
   }
 
   /** Imports a review's row again, with its referral and decision on earlier days. */

@@ -34,6 +34,7 @@ final class LatenessChecks {
   private final Map<String, LocalDate> firstDue = new HashMap<>();
   private final Set<String> missedDuties = new HashSet<>();
   private final List<String> differences = new ArrayList<>();
+  private String after = "";
 
   LatenessChecks(World world, Neglect neglect) {
     this.world = world;
@@ -47,7 +48,8 @@ final class LatenessChecks {
     return differences;
   }
 
-  void check() {
+  void check(String after) {
+    this.after = after;
     LateList list = world.casework().late().list(manager).orElseThrow();
     reviews(list);
     actions(list);
@@ -200,7 +202,8 @@ final class LatenessChecks {
     shown.forEach(missing::remove);
     if (!extra.isEmpty() || !missing.isEmpty()) {
       differences.add(
-          "%s, %s: has %s, lacks %s".formatted(world.clock().today(), place, extra, missing));
+          "%s after %s, %s: has %s, lacks %s"
+              .formatted(world.clock().today(), after, place, extra, missing));
     }
   }
 }

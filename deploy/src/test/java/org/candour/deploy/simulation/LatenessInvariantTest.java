@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Figures;
@@ -24,6 +25,20 @@ import org.junit.jupiter.api.TestFactory;
 @DisplayName("Late work")
 class LatenessInvariantTest {
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
+
+  private static final List<Event> EVENTS =
+      Event.except(
+          Map.of(
+              "only the lists read the projections",
+              List.of(Event.PROJECTIONS_MISSING),
+              "the test agrees its own actions",
+              List.of(Event.ACTIONS_AGREED),
+              "they correct what was due, or when",
+              List.of(
+                  Event.DUTY_WITHDRAWN,
+                  Event.FACT_CORRECTED,
+                  Event.REFERRAL_REDATED,
+                  Event.VALUES_ERASED)));
 
   @TestFactory
   Stream<DynamicTest> is_named_everywhere_until_it_is_done_or_closed() {
@@ -51,7 +66,7 @@ class LatenessInvariantTest {
     Consumer<LocalDate> checkOn =
         day -> {
           world.clock().advanceTo(LondonTime.startOf(day));
-          checks.check();
+          checks.check("waiting");
         };
     checkOn.accept(april.minusMonths(3));
 
@@ -76,6 +91,12 @@ class LatenessInvariantTest {
     neglect.overdueCases().forEach(neglect::extend);
     neglect.delay(cases.get(1));
     checkOn.accept(april);
+    for (Event event :
+        world.dice().shuffled(EVENTS).subList(0, TestScope.WHOLE ? EVENTS.size() : 2)) {
+      if (event.strike(Scene.of(world, world.dice().pick(cases)))) {
+        checks.check(event.name());
+      }
+    }
 
     neglect.drop(dropped);
     neglect.sendBack(kept);
@@ -85,7 +106,7 @@ class LatenessInvariantTest {
 
     neglect.complete(done);
     neglect.passOn(first);
-    checks.check();
+    checks.check("the case is passed on");
     return checks.differences();
   }
 

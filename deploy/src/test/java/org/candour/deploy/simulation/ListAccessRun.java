@@ -15,14 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleView;
+import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.deploy.simulation.ListComparison.Aspect;
 import org.candour.deploy.simulation.ListComparison.Difference;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 
 /** Plays one disturbed history, and compares people's lists with the journals at each step. */
-final class ListAccessRun {
+final class ListAccessRun implements Scene.Watcher {
   private static final int CASES = 2;
   private static final int MOST_ROUNDS = 200;
   private static final int WRITES_PER_PREVIOUS_RELEASE_WRITE = 3;
@@ -59,7 +62,7 @@ final class ListAccessRun {
   private final World world;
   private final Simulation simulation;
   private final PreviousReleaseNode previousRelease;
-  private final Disturbances disturbances;
+
   private final Predicate<Difference> isKnown;
   private final List<String> references = new ArrayList<>();
 
@@ -74,15 +77,21 @@ final class ListAccessRun {
     this.world = world;
     this.previousRelease = previousRelease;
     this.isKnown = isKnown;
-    simulation = new Simulation(world, Observer.NONE);
-    disturbances = new Disturbances(world, previousRelease, this);
+    simulation =
+        new Simulation(
+            world,
+            Observer.NONE,
+            Event.without(
+                Simulation.TALLIED_EVENTS,
+                Map.of("an imported review has no journal", List.of(Event.HISTORY_IMPORTED))),
+            false);
   }
 
-  /** Alternates acts with these disturbances, in a random order, until each has happened. */
-  void play(List<ReviewType> types, List<Disturbances.Kind> wanted, int leastActs) {
+  /** Alternates acts with these events, in a random order, until each has happened. */
+  void play(List<ReviewType> types, List<Event> wanted, int leastActs) {
     for (int number = 0; number < CASES; number++) {
       references.add(simulation.refer(types.get(number % types.size()), Plot.Depth.DEEP));
-      compare("Referred " + references.get(number));
+      note("Referred " + references.get(number));
       // their subjects share a name, so two from one day would be refused as duplicates
       world.clock().advance(Duration.ofDays(1));
     }
@@ -91,30 +100,52 @@ final class ListAccessRun {
     sights(first).stream()
         .filter(JournalSight::mustDeclare)
         .forEach(sight -> world.openCase(sight.caller.user(), first.reference()));
-    disturbances.strike(Disturbances.Kind.ACTIONS_AGREED, first);
-    List<Disturbances.Kind> left = world.dice().shuffled(wanted);
+    Event.ACTIONS_AGREED.strike(scene(first.reference()));
+    List<Event> left = world.dice().shuffled(wanted);
     for (int round = 0; round < leastActs || (!left.isEmpty() && round < MOST_ROUNDS); round++) {
       left.stream().filter(this::strike).findFirst().ifPresent(left::remove);
       act();
     }
-    assertThat(left).as("disturbances that never happened").isEmpty();
+    assertThat(left).as("events that never happened").isEmpty();
     world.clock().advance(Duration.ofDays(366));
-    compare("A year passes");
-    disturbances.erasePerson();
-    write("The whole case is erased", () -> new Amendments(world, references.get(0)).erase());
+    note("A year passes");
+    erasePerson();
+    assertThat(Event.CASE_ERASED.strike(scene(references.get(0)))).isTrue();
   }
 
-  private boolean strike(Disturbances.Kind kind) {
-    for (String reference : world.dice().shuffled(references)) {
-      try {
-        if (disturbances.strike(kind, CaseState.read(world, reference))) {
-          return true;
-        }
-      } catch (Attempts.Refusal refusal) {
-        log.add(kind + " was refused: " + refusal.getMessage());
-      }
-    }
-    return false;
+  private boolean strike(Event event) {
+    return world.dice().shuffled(references).stream().map(this::scene).anyMatch(event::strike);
+  }
+
+  private Scene scene(String reference) {
+    return new Scene(world, CaseState.read(world, reference), this);
+  }
+
+  /** Erases the name and address of the first person who left. */
+  private void erasePerson() {
+    PersonId leaver =
+        people.stream()
+            .filter(person -> !world.cast().everyone().contains(person))
+            .findFirst()
+            .orElseThrow();
+    String label = "Name recorded: " + nameOf(leaver) + ":";
+    new Corrections(scene(references.get(0)))
+        .erase(
+            new ErasureScope.Partnership(), item -> item.label().startsWith(label), leaver.value());
+    assertThat(label).doesNotContain(nameOf(leaver));
+  }
+
+  private String nameOf(PersonId person) {
+    PeopleView view =
+        world.casework().people().view(world.cast().manager(), Optional.empty()).orElseThrow();
+    return PersonNames.nameOf(view.names(), person);
+  }
+
+  @Override
+  public boolean loseProjections() {
+    previousRelease.rewriteEveryCase();
+    note("Every case is as the previous release left it");
+    return true;
   }
 
   /** A disturbance can strand a case for a while, which is not the concern here. */
@@ -135,7 +166,8 @@ final class ListAccessRun {
   }
 
   /** Makes a write, now and then on a node of the previous release, and compares the lists. */
-  void write(String what, Runnable write) {
+  @Override
+  public void write(String what, Runnable write) {
     write(what, UNCHANGED_GROUPS, write);
   }
 
@@ -151,7 +183,7 @@ final class ListAccessRun {
   }
 
   /** Returns everyone's sight of a case, leaving out those who have no role. */
-  List<JournalSight> sights(CaseState state) {
+  private List<JournalSight> sights(CaseState state) {
     return people.stream()
         .flatMap(person -> callerOf(person).stream())
         .map(caller -> new JournalSight(state, caller))
@@ -162,12 +194,14 @@ final class ListAccessRun {
     return world.services().queries().resolveCaller(world.cast().user(person));
   }
 
-  void compare(String after) {
+  @Override
+  public void note(String after) {
     compareAt(world.clock().instant(), after, UNCHANGED_GROUPS);
   }
 
   /** Compares the lists just before an instant and at it, with no write between. */
-  void compareAcross(Instant instant, String what) {
+  @Override
+  public void cross(SimulatedClock clock, Instant instant, String what) {
     compareAt(instant.minusMillis(1), "Just before " + what, UNDISTURBED_GROUPS);
     compareAt(instant, "At " + what, UNCHANGED_GROUPS);
   }
@@ -204,7 +238,7 @@ final class ListAccessRun {
   }
 
   private void compare(PersonId person, List<JournalSight> sights, ProgressFilter filter) {
-    note(sights);
+    noteStates(sights);
     ListComparison lists = new ListComparison(world, world.cast().user(person), sights, filter);
     served.addAll(lists.servedAspects());
     for (Difference difference : lists.differences()) {
@@ -215,7 +249,7 @@ final class ListAccessRun {
     }
   }
 
-  private void note(List<JournalSight> sights) {
+  private void noteStates(List<JournalSight> sights) {
     noteIf(sights.isEmpty(), Seen.PERSON_WITHOUT_ROLE);
     for (JournalSight sight : sights) {
       int allActions = sight.state.assessment().plan().actions().size();

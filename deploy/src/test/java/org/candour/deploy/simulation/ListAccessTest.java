@@ -49,8 +49,25 @@ class ListAccessTest {
   private static final int SEEDS = Integer.getInteger("candour.simulation.seeds", 1);
   private static final String POLICY = System.getProperty("candour.simulation.policy", "");
 
-  /** The short run ends as soon as each disturbance has happened. */
+  /** The short run ends as soon as each event has happened. */
   private static final int LEAST_ACTS = TestScope.WHOLE ? 30 : 0;
+
+  private static final List<Event> EVENTS =
+      Event.except(
+          Map.of(
+              "they need a certain moment, and the simulation's own acts include them",
+              List.of(
+                  Event.MORE_TIME_ASKED,
+                  Event.CONTACT_CONFLICTED,
+                  Event.DUTY_WITHDRAWN,
+                  Event.FACT_CORRECTED,
+                  Event.REFERRAL_REDATED,
+                  Event.SUBJECT_ADDED,
+                  Event.SUBJECT_DIES),
+              "the lists are compared with journals, and an imported review has none",
+              List.of(Event.HISTORY_IMPORTED),
+              "they are too slow for the short suite",
+              TestScope.WHOLE ? List.of() : List.of(Event.REVIEW_OPENED, Event.CASE_MOVED)));
 
   /** Where the lists are known to disagree with the journal. */
   private static final Map<String, Predicate<Difference>> EXCEPTIONS =
@@ -182,10 +199,10 @@ class ListAccessTest {
   }
 
   private static void play(World world, ListAccessRun run) {
-    List<Disturbances.Kind> disturbances = new ArrayList<>(List.of(Disturbances.Kind.values()));
+    List<Event> events = new ArrayList<>(EVENTS);
     Set<Seen> states = EnumSet.allOf(Seen.class);
     if (world.framework().access().declarations().isEmpty()) {
-      disturbances.remove(Disturbances.Kind.DECLARATION_MADE);
+      events.remove(Event.DECLARATION_MADE);
       states.remove(Seen.DECLARATION_OUTSTANDING);
     }
     // a type that asks agencies for returns has readers who see only their own part
@@ -197,7 +214,7 @@ class ListAccessTest {
       states.removeAll(Set.of(Seen.STEP_HIDDEN, Seen.ACTION_HIDDEN_BY_BLIND_STEP));
     }
 
-    run.play(types, disturbances, LEAST_ACTS);
+    run.play(types, events, LEAST_ACTS);
 
     assertThat(run.seen).as("the states that occurred").containsAll(states);
     assertThat(run.served).as("what the lists served").contains(Aspect.values());

@@ -207,7 +207,7 @@ final class Neglect {
   }
 
   void passOn(String reference) {
-    new Amendments(world, reference).passOn();
+    Event.PASSED_ON.force(world, reference);
     firstDeadlines.remove(reference);
     delayed.remove(reference);
   }

@@ -10,8 +10,8 @@ interface Observer {
   /** The case was referred or has changed, or time has passed. */
   default void changed(CaseState state) {}
 
-  /** A person has read their list, and opened the case. */
-  default void opened(TaskList list, CaseView view) {}
+  /** A person has opened the case. */
+  default void opened(CaseView view) {}
 
   /** The task's owner has done it. */
   default void performed(Task task, CaseState before, CaseState after) {}

@@ -60,7 +60,7 @@ final class Readers {
           && !Engine.access(CaseState.read(world, reference).file())
               .conflicts()
               .containsKey(person)) {
-        new Amendments(world, reference).declareConflict(person);
+        new AccessChanges(Scene.of(world, reference)).declareConflict(person);
       }
     }
     return world.cast().user(person);

@@ -14,7 +14,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.cases.referral.PublicReferralView;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.DisclosureCheck;
@@ -74,6 +73,12 @@ class RouteInvariantTest {
           .doesNotContain("after erasure: subject")
           .noneMatch(line -> line.contains("uncle"));
       List<String> differences = new ArrayList<>();
+      assertThat(expected).anyMatch(line -> line.startsWith("case pack: answer"));
+      expected.stream()
+          .filter(line -> line.startsWith("case pack: answer"))
+          .map(line -> line.replace("case pack", "case second pack"))
+          .filter(line -> !expected.contains(line))
+          .forEach(line -> differences.add(Route.SIGNED_IN + " lacks " + line));
       for (Route route : publicRoutes()) {
         Set<String> seen = observe(route);
         boolean accepted = route != Route.WAITING && route != Route.DECLINED;
@@ -100,9 +105,7 @@ class RouteInvariantTest {
   }
 
   private void declareConflict(PersonId person, String reference) {
-    var declare = new AccessCommand.DeclareConflict(person, "Knows the family.");
-    Attempts.submit(
-        options -> world.casework().access().execute(manager, reference, declare, options));
+    new AccessChanges(Scene.of(world, reference)).declareConflict(person);
   }
 
   /** Returns each place with each detail that is found there. */
@@ -136,13 +139,12 @@ class RouteInvariantTest {
           if (world.casework().cases().view(user(uncle), referral.earlierCase).isPresent()) {
             seen.add("uncle: the subjects' earlier case");
           }
-          Attempts.result(
-              world
-                  .services()
-                  .packs()
-                  .make(manager, new PackTarget.OfReview(reference, "review-1")));
+          makePack(reference, "review-1");
+          Event.REVIEW_OPENED.force(world, reference);
+          makePack(reference, "review-2");
           Map<String, String> read = observations.of(manager.person(), reference);
           look.accept("case pack", read.get("pack review-1 1")::contains);
+          look.accept("case second pack", read.get("pack review-2 1")::contains);
           look.accept("case export", read.get("export")::contains);
           look.accept("case redacted copy", read.get("redacted copy")::contains);
         });
@@ -151,6 +153,11 @@ class RouteInvariantTest {
         .forEach(reference -> erase(reference, referral.details.get("subject")));
     look.accept("after erasure", this::isHeld);
     return seen;
+  }
+
+  private void makePack(String reference, String review) {
+    Attempts.result(
+        world.services().packs().make(manager, new PackTarget.OfReview(reference, review)));
   }
 
   private boolean isMatched(String typed) {

@@ -240,7 +240,7 @@ final class RoutedReferral {
     return Optional.of(new ReferralCommand.ReferredFamily(Map.of(), people, Map.of(0, own)));
   }
 
-  private static Map<String, Value> named(String name, String relationship) {
+  static Map<String, Value> named(String name, String relationship) {
     return Map.of(
         FamilyFields.NAME,
         new Value.Text(name),

@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
+import org.candour.application.BackgroundWork;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileKeys;
@@ -30,16 +31,18 @@ record Services(
     DeadlineRecalculator deadlines,
     PublicationService publications,
     PublicReferralService publicForm,
-    PartnershipProvisioner provisioner) {
+    PartnershipProvisioner provisioner,
+    BackgroundWork background) {
 
   static Services on(Store store, LocalDate start) {
     SimulatedClock clock = new SimulatedClock(start);
     ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
     FileStorageConfig storage =
         FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    Casework casework = new Casework(store, cache, clock, storage);
     return new Services(
         clock,
-        new Casework(store, cache, clock, storage),
+        casework,
         new QueryRunner(store, cache, clock),
         new AttachmentService(store, cache, clock, storage),
         new PackService(store, cache, clock, storage, new PackWorkTrigger()),
@@ -47,11 +50,24 @@ record Services(
         new DeadlineRecalculator(store, cache, clock),
         new PublicationService(store, cache, clock, storage),
         new PublicReferralService(store, cache, clock, storage),
-        new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock));
+        new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock),
+        new BackgroundWork(
+            casework.backgroundWorkTrigger(),
+            casework.moves(),
+            store,
+            cache,
+            InstallationFixture.TEXTS,
+            clock));
   }
 
   /** Moves the dates that count from a meeting, as a job does seconds after one is booked. */
   void recalculateDeadlines(PartnershipId partnership) {
     deadlines.next(partnership, "").forEach(id -> deadlines.recalculate(partnership, id));
+  }
+
+  void finishBackgroundWork(PartnershipId partnership) {
+    while (background.runNextBatch(partnership, "node")) {
+      // until no work remains
+    }
   }
 }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
@@ -132,6 +135,14 @@ record SeveralSubjects(
 
   /** Refers everyone, and returns the case's reference. */
   String refer(World world) {
+    return refer(world, true);
+  }
+
+  /**
+   * Unless they come together, the others are in the referral as relatives and become subjects
+   * later.
+   */
+  String refer(World world, boolean together) {
     ReviewType review = world.framework().pathway(type).orElseThrow();
     Subject first = subjects.get(0);
     Map<String, Value> ofCase = new HashMap<>(world.answers().facts(world.framework(), review));
@@ -174,13 +185,22 @@ record SeveralSubjects(
             world.dice().pick(world.cast().agencies()),
             ofCase,
             world.answers().to(review.referral().questions(), "", new Facts(ofCase)),
-            Optional.of(new ReferralCommand.ReferredFamily(ofFirst, people, further)));
+            Optional.of(
+                new ReferralCommand.ReferredFamily(
+                    ofFirst, people, together ? further : Map.of())));
     String reference =
         Attempts.submit(
                 options ->
                     world.casework().cases().refer(world.cast().manager(), referral, options))
             .reference();
     world.tally().referred(reference, review, world.clock().today());
+    if (!together) {
+      new TreeMap<>(further)
+          .forEach(
+              (index, own) ->
+                  Scene.of(world, reference)
+                      .execute(new FamilyCommand.RecordSubject(Family.relativeId(index + 1), own)));
+    }
     return reference;
   }
 
@@ -209,20 +229,31 @@ record SeveralSubjects(
         new Value.Choice(index == 0 ? Family.SUBJECT : Family.relativeId(index)));
   }
 
-  /** Does the case's tasks, without mishaps and towards a full review, until a condition holds. */
+  /** Does the case's tasks, undisturbed and towards a full review, until a condition holds. */
   static void playUntil(World world, String reference, Predicate<CaseState> reached) {
+    playUntil(world, reference, reached, (state, task) -> true, Observer.NONE);
+  }
+
+  static void playUntil(
+      World world,
+      String reference,
+      Predicate<CaseState> reached,
+      BiPredicate<CaseState, Task> wanted,
+      Observer observer) {
     Plot plot = new Plot(world.dice(), Plot.Depth.DEEP);
     for (int act = 0; act < MOST_ACTS; act++) {
       CaseState state = CaseState.read(world, reference);
       world.tally().note(state);
+      observer.changed(state);
       if (reached.test(state)) {
         return;
       }
-      if (state.current().isEmpty()) {
+      List<Task> tasks = state.current().stream().filter(task -> wanted.test(state, task)).toList();
+      if (tasks.isEmpty()) {
         world.clock().advance(Duration.ofDays(1));
         continue;
       }
-      Task task = world.dice().pick(state.current());
+      Task task = world.dice().pick(tasks);
       world.clock().advance(Duration.ofMinutes(30));
       state
           .owners(task, world.dice().shuffled(world.cast().everyone()))

@@ -27,8 +27,31 @@ import org.candour.engine.tasks.Task;
 
 /** Plays cases side by side in one partnership, one act at a time. */
 final class Simulation {
-  private static final int ACTS_PER_MISHAP = 6;
-  private static final int MOST_MISHAPS = 8;
+  /** The events after which people can still finish a case. */
+  static final List<Event> EVENTS =
+      Event.except(
+          Map.of(
+              "only the lists read the projections",
+              List.of(Event.PROJECTIONS_MISSING),
+              "nobody is appointed to stand in",
+              List.of(Event.READER_CONFLICTED),
+              "the policy's own steps agree the actions",
+              List.of(Event.ACTIONS_AGREED),
+              "people type one sentence everywhere, so all that they publish would quote it",
+              List.of(Event.RETURN_RESTRICTED),
+              "the steps need what it erases",
+              List.of(Event.VALUES_ERASED)));
+
+  /** Those of them whose effect on the figures the tally knows. */
+  static final List<Event> TALLIED_EVENTS =
+      Event.without(
+          EVENTS,
+          Map.of(
+              "the tally follows one review, under one version",
+              List.of(Event.REVIEW_OPENED, Event.CASE_MOVED)));
+
+  private static final int ACTS_PER_EVENT = 6;
+  private static final int MOST_EVENTS = 8;
   private static final int MOST_ACTS = 400;
 
   /** How long before its due date people repeat a duty that recurs. */
@@ -36,6 +59,11 @@ final class Simulation {
 
   private final World world;
   private final Observer observer;
+  private final PastStays past;
+
+  /** The events that can strike, starting with those that have waited longest. */
+  private final List<Event> events;
+
   private final List<LiveCase> live = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
   private final List<AssertionError> faults = new ArrayList<>();
@@ -53,7 +81,7 @@ final class Simulation {
 
     Instant idleUntil = Instant.MIN;
     int acts;
-    int mishaps;
+    int events;
 
     LiveCase(String reference, Plot plot) {
       this.reference = reference;
@@ -62,7 +90,16 @@ final class Simulation {
   }
 
   Simulation(World world, Observer observer) {
+    this(world, observer, TALLIED_EVENTS, false);
+  }
+
+  /**
+   * @param readsReports whether to check after every act that the reports keep their dates
+   */
+  Simulation(World world, Observer observer, List<Event> events, boolean readsReports) {
     this.world = world;
+    this.events = world.dice().shuffled(events);
+    this.past = new PastStays(world, readsReports);
     this.observer = observer;
   }
 
@@ -201,14 +238,16 @@ final class Simulation {
     }
   }
 
-  /** Returns the faults so far, each with the acts of its case. */
+  /** Returns the faults so far, each with the acts of its case, and any changes to the past. */
   List<AssertionError> faults() {
-    return List.copyOf(faults);
+    return Stream.concat(faults.stream(), past.changes().stream().map(AssertionError::new))
+        .toList();
   }
 
   private void play(LiveCase played) {
     CaseState state = CaseState.read(world, played.reference);
     world.tally().note(state);
+    past.changed(state);
     observer.changed(state);
     if (state.isOver()) {
       note(played, "Over");
@@ -218,15 +257,8 @@ final class Simulation {
     if (++played.acts > MOST_ACTS) {
       throw new AssertionError(played.reference + " has not ended after " + MOST_ACTS + " acts.");
     }
-    if (played.mishaps < MOST_MISHAPS && world.dice().oneIn(ACTS_PER_MISHAP)) {
-      new Mishaps(world, state)
-          .strike()
-          .ifPresent(
-              what -> {
-                played.mishaps++;
-                tally(played);
-                note(played, what);
-              });
+    if (played.events < MOST_EVENTS && world.dice().oneIn(ACTS_PER_EVENT)) {
+      strike(played, state);
       return;
     }
     List<Runnable> choices = new ArrayList<>();
@@ -244,6 +276,26 @@ final class Simulation {
       played.idleUntil = nextChange(played, state);
     } else {
       world.dice().pick(choices).run();
+    }
+  }
+
+  /** Events take turns, but a task that was given to someone by name often loses its owner. */
+  private void strike(LiveCase played, CaseState state) {
+    Scene scene =
+        new Scene(world, state, what -> note(played, what.replace(played.reference + " ", "")));
+    List<Event> order = new ArrayList<>(events);
+    if (state.current().stream().anyMatch(task -> task.owner().isPerson())
+        && world.dice().oneIn(2)) {
+      order.add(0, Event.OWNER_LEAVES);
+    }
+    for (Event event : order) {
+      if (event.strike(scene)) {
+        events.remove(event);
+        events.add(event);
+        played.events++;
+        tally(played);
+        return;
+      }
     }
   }
 
@@ -275,7 +327,7 @@ final class Simulation {
     TenantUser user = world.cast().user(owner);
     TaskList list = TaskList.read(world, user, played.reference);
     CaseView view = world.openCase(user, played.reference);
-    observer.opened(list, view);
+    observer.opened(view);
     if (!world.dice().isThorough() && !list.offers(task)) {
       throw new AssertionError("The task is not on its owner's list: " + list);
     }

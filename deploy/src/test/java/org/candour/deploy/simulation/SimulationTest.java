@@ -117,7 +117,8 @@ class SimulationTest {
       throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, policy, seed);
-      Simulation simulation = new Simulation(world, observer.apply(world));
+      Simulation simulation =
+          new Simulation(world, observer.apply(world), Simulation.TALLIED_EVENTS, TestScope.WHOLE);
       FigureChecks figures = new FigureChecks(world);
       try {
         script.play(world, simulation, figures);
@@ -143,7 +144,9 @@ class SimulationTest {
             new AssertionError(
                 "%s, seed %d, cases %d:%n%s"
                     .formatted(policy.id(), seed, CASES, String.join("\n\n", faults)));
-        simulation.faults().forEach(fault -> failure.addSuppressed(fault.getCause()));
+        simulation.faults().stream()
+            .flatMap(fault -> Stream.ofNullable(fault.getCause()))
+            .forEach(failure::addSuppressed);
         throw failure;
       }
     }

@@ -1,30 +1,45 @@
 package org.candour.deploy.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.simulation.UnfoldingCase.Arrival.BROTHER_IS_HARMED;
+import static org.candour.deploy.simulation.UnfoldingCase.Arrival.INES_DIES;
+import static org.candour.deploy.simulation.UnfoldingCase.Arrival.PANEL_DECIDES;
+import static org.candour.deploy.simulation.UnfoldingCase.Arrival.RAPID_REVIEW_OPENS;
+import static org.candour.deploy.simulation.UnfoldingCase.Arrival.SCHOOL_REFERS;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand.PersonChoice.Place;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
+import org.candour.deploy.simulation.UnfoldingCase.Arrival;
+import org.candour.deploy.simulation.UnfoldingCase.Setting;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-/** Refers the same people in different orders, and compares what the business manager can read. */
+/** Brings the same people and events to a case in different orders, and compares its papers. */
 @Tag("simulation")
 @Tag("invariant")
 @Tag("sampled")
 @Tag("database")
-@DisplayName("The order in which a case's subjects are entered")
+@DisplayName("The order in which people, referrals, deaths and reviews arrive")
 class SubjectsInvariantTest {
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
 
@@ -35,56 +50,127 @@ class SubjectsInvariantTest {
           "history|export|redacted copy|pack .* \\d+",
               "They reproduce the entries, as they were made.");
 
-  @Test
-  void changes_nothing_that_is_said_of_unrelated_residents() throws Exception {
-    Map<String, String> seen = compare(SeveralSubjects.residents());
+  private static final Setting KENT =
+      new Setting(
+          "kent", "kent-police", "practice-review", "rapid-review", "decision", "outcome-to-panel");
+  private static final Setting MK =
+      new Setting(
+          "mk-together",
+          "tvp",
+          "learning-exercise",
+          "child-rapid-review",
+          "recommendation",
+          "national-panel-outcome");
 
-    assertThat(seen.get("family letter INVITATION Paul Finch"))
-        .contains("worked with Walter.")
-        .doesNotContain("Elsie", "Nirmala");
-    assertThat(seen.get("family letter INVITATION Nirmala Rao"))
-        .contains("worked with you.")
-        .doesNotContain("Elsie", "Walter");
-    assertThat(seen.get("pack review-1 1 cover"))
-        .containsSubsequence(
-            "Elsie Barrow",
-            "12 May 2026",
-            "Susan",
-            "Walter Finch",
-            "18 May 2026",
-            "Died: 31 May 2026",
-            "Paul",
-            "Nirmala Rao",
-            "not known",
-            "Vikram")
-        .doesNotContain("Other family");
+  /**
+   * The short suite's orders. The school and the death come early in one, and late in the other.
+   */
+  private static final List<List<Arrival>> SAMPLE =
+      List.of(
+          List.of(SCHOOL_REFERS, RAPID_REVIEW_OPENS, BROTHER_IS_HARMED, PANEL_DECIDES, INES_DIES),
+          List.of(BROTHER_IS_HARMED, INES_DIES, RAPID_REVIEW_OPENS, PANEL_DECIDES, SCHOOL_REFERS));
+
+  /** The whole suite shares out every order among the ways of merging, in each of two policies. */
+  @TestFactory
+  Stream<DynamicTest> leaves_the_sent_report_true() {
+    if (!TestScope.WHOLE) {
+      return Stream.of(unfold(KENT, Place.SUBJECT, SAMPLE));
+    }
+    List<List<Arrival>> orders = new Dice(new Random(SEED)).shuffled(orders(List.of()).toList());
+    List<DynamicTest> tests = new ArrayList<>();
+    List<Setting> settings = List.of(KENT, MK);
+    int shares = settings.size() * Place.values().length;
+    for (Setting setting : settings) {
+      for (Place sister : Place.values()) {
+        int share = tests.size();
+        tests.add(
+            unfold(
+                setting,
+                sister,
+                orders.subList(
+                    orders.size() * share / shares, orders.size() * (share + 1) / shares)));
+      }
+    }
+    return tests.stream();
+  }
+
+  /**
+   * Returns every order that starts in this way. The panel cannot decide before its review opens.
+   */
+  private static Stream<List<Arrival>> orders(List<Arrival> start) {
+    return start.size() == Arrival.values().length
+        ? Stream.of(start)
+        : Stream.of(Arrival.values())
+            .filter(
+                next ->
+                    !start.contains(next)
+                        && (next != PANEL_DECIDES || start.contains(RAPID_REVIEW_OPENS)))
+            .flatMap(next -> orders(Stream.concat(start.stream(), Stream.of(next)).toList()));
+  }
+
+  private static DynamicTest unfold(Setting setting, Place sister, List<List<Arrival>> orders) {
+    return DynamicTest.dynamicTest(
+        "%s, sister %s, seed %d".formatted(setting.policy(), sister, SEED),
+        () -> {
+          List<String> faults = new ArrayList<>();
+          Map<List<String>, List<Arrival>> descriptions = new LinkedHashMap<>();
+          for (List<Arrival> order : orders) {
+            try (InstallationFixture installation = InstallationFixture.create()) {
+              World world =
+                  World.open(
+                          installation,
+                          new Policy(setting.policy(), false),
+                          SEED + order.toString().hashCode())
+                      .thorough();
+              UnfoldingCase story = new UnfoldingCase(world, setting, sister);
+              story.play(order);
+              descriptions.putIfAbsent(story.people(), order);
+              story.faults().forEach(fault -> faults.add(order + " " + fault));
+            }
+          }
+          if (descriptions.size() > 1) {
+            descriptions.forEach((people, order) -> faults.add(order + " describes " + people));
+          }
+          assertThat(descriptions.keySet()).allMatch(people -> people.toString().contains("Mateo"));
+          assertThat(String.join("\n", faults))
+              .as("%s, sister %s", setting.policy(), sister)
+              .isEmpty();
+        });
+  }
+
+  /** {@link SubjectDocumentsTest} says what must be said of them. */
+  @Test
+  @Tag("long")
+  void changes_nothing_that_is_said_of_unrelated_residents() throws Exception {
+    SeveralSubjects residents = SeveralSubjects.residents();
+    assertSame(compare(residents), observe(residents, false), "subjects added later");
   }
 
   @Test
   @Tag("long")
   void changes_nothing_that_is_said_of_twins() throws Exception {
-    assertThat(compare(SeveralSubjects.twins()).get("family letter INVITATION Ana Novak"))
-        .contains("worked with Mila and Theo.");
+    compare(SeveralSubjects.twins());
   }
 
   private static Map<String, String> compare(SeveralSubjects people) throws Exception {
-    Map<String, String> expected = observe(people);
-    for (int first = 1; first < (TestScope.WHOLE ? people.subjects().size() : 2); first++) {
-      Map<String, String> actual = observe(people.startingWith(first));
-      assertThat(actual.keySet()).isEqualTo(expected.keySet());
-      assertThat(
-              expected.entrySet().stream()
-                  .flatMap(
-                      seen ->
-                          difference(
-                              seen.getKey(),
-                              seen.getValue(),
-                              actual.getOrDefault(seen.getKey(), ""))
-                              .stream()))
-          .as("seed %d, subject %d first", SEED, first)
-          .isEmpty();
+    Map<String, String> expected = observe(people, true);
+    assertThat(expected.get("pack review-1 1 cover"))
+        .contains(people.subjects().stream().map(SeveralSubjects.Subject::name).toList());
+    for (int first = 1; first < people.subjects().size(); first++) {
+      assertSame(
+          expected, observe(people.startingWith(first), true), "subject " + first + " first");
     }
     return expected;
+  }
+
+  private static void assertSame(
+      Map<String, String> expected, Map<String, String> actual, String order) {
+    assertThat(actual.keySet()).isEqualTo(expected.keySet());
+    assertThat(
+            expected.keySet().stream()
+                .flatMap(name -> difference(name, expected.get(name), actual.get(name)).stream()))
+        .as("seed %d, %s", SEED, order)
+        .isEmpty();
   }
 
   private static Optional<String> difference(String name, String expected, String actual) {
@@ -98,11 +184,12 @@ class SubjectsInvariantTest {
     return text.substring(Math.max(0, at - 80), Math.min(text.length(), at + 80));
   }
 
-  private static Map<String, String> observe(SeveralSubjects people) throws Exception {
+  private static Map<String, String> observe(SeveralSubjects people, boolean together)
+      throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, people.policy(), SEED).thorough();
       TenantUser manager = world.cast().manager();
-      String reference = people.refer(world);
+      String reference = people.refer(world, together);
       SeveralSubjects.playUntil(world, reference, SubjectsInvariantTest::involvesTheFamily);
       Family family = world.openCase(manager, reference).family();
       assertThat(

@@ -57,6 +57,11 @@ final class Tally {
     diaries.put(reference, new CaseDiary(review));
   }
 
+  /** Returns a reference that no imported review has. */
+  String nextImport() {
+    return "PAST-" + (reviews.size() - diaries.size() + 1);
+  }
+
   void imported(String reference, TalliedReview review) {
     reviews.put(reference, review);
   }

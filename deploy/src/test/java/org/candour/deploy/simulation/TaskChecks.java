@@ -94,7 +94,7 @@ record TaskChecks(World world) implements Observer {
   }
 
   @Override
-  public void opened(TaskList list, CaseView view) {
+  public void opened(CaseView view) {
     Instant now = view.assessment().about();
     List<String> own =
         view.tasks().stream()
@@ -103,9 +103,7 @@ record TaskChecks(World world) implements Observer {
             .sorted(Task.mostUrgent(now))
             .map(TaskList::line)
             .toList();
-    assertThat(list.tasks())
-        .as("the task list, against the case")
-        .containsExactlyInAnyOrderElementsOf(own);
+
     assertThat(CaseTasksResponse.of(CaseTaskList.of(view)).yours())
         .as("the API, against the case")
         .map(

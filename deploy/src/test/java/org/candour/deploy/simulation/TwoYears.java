@@ -136,12 +136,12 @@ final class TwoYears {
               month(15),
               () -> {
                 simulation.drop(duplicate);
-                new Amendments(world, duplicate).setAside();
+                Event.SET_ASIDE.force(world, duplicate);
               });
           on(
               month(23),
               () -> {
-                new Amendments(world, duplicate).restore();
+                Event.RESTORED.force(world, duplicate);
                 simulation.resume(duplicate);
               });
         });
@@ -149,7 +149,9 @@ final class TwoYears {
         month(12),
         () -> {
           String enteredLate = simulation.refer(imports.types().get(0), Plot.Depth.SHALLOW);
-          on(month(15), () -> new Amendments(world, enteredLate).redateReferral(yearEnd));
+          on(
+              month(15),
+              () -> new Corrections(Scene.of(world, enteredLate)).redateReferral(yearEnd));
         });
     on(
         month(14),
@@ -170,7 +172,7 @@ final class TwoYears {
   private void passOneOn() {
     String reference = simulation.refer(imports.types().get(0), Plot.Depth.SHALLOW);
     simulation.drop(reference);
-    new Amendments(world, reference).passOn();
+    Event.PASSED_ON.force(world, reference);
   }
 
   /** A published review cannot be erased. */
@@ -186,7 +188,7 @@ final class TwoYears {
               .isEmpty()
           && erased.add(reference)) {
         simulation.drop(reference);
-        new Amendments(world, reference).erase();
+        Event.CASE_ERASED.force(world, reference);
       }
     }
   }

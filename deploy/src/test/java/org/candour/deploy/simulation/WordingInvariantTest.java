@@ -78,7 +78,12 @@ class WordingInvariantTest {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, text, SEED).thorough();
       Conclusions conclusions = new Conclusions(world, new Observations(world, installation));
-      Simulation simulation = new Simulation(world, conclusions);
+      Simulation simulation =
+          new Simulation(
+              world,
+              conclusions,
+              TestScope.WHOLE ? Simulation.EVENTS : Simulation.TALLIED_EVENTS,
+              false);
       for (ReviewType type :
           world.reviewTypes().subList(0, TestScope.WHOLE ? world.reviewTypes().size() : 1)) {
         requestAccess(world, simulation.refer(type, Plot.Depth.DEEP));

@@ -1,0 +1,184 @@
+package org.candour.deploy.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.candour.document.write.pdf.Passage;
+import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * Checks that each act only adds to a case. A completed step keeps its date, outcome, due dates and
+ * verdicts, and a report keeps its dates.
+ */
+final class PastStays implements Observer {
+  /** The only entries that may change what was already true. */
+  private static final List<Class<? extends JournalEvent>> PUT_RIGHT =
+      List.of(
+          CorrectionEvent.Corrected.class,
+          FamilyEvent.SubjectWithdrawn.class,
+          PublicationEvent.ReleaseWithdrawn.class,
+          ErasureEvent.class);
+
+  private static final Pattern DATE = Pattern.compile("\\d{1,2} \\p{Lu}\\p{Ll}+ \\d{4}");
+
+  private final World world;
+  private final boolean readsReports;
+  private final Map<String, Past> pasts = new HashMap<>();
+  private final List<String> changes = new ArrayList<>();
+
+  /** One time that a step was done. A notice can be owed more than once. */
+  private record Completion(String review, String step, EventTime when) {}
+
+  private record Past(int entries, Map<Completion, Set<String>> steps, Set<String> reportDates) {}
+
+  /**
+   * @param readsReports whether to draft each report after every act, which is slow
+   */
+  PastStays(World world, boolean readsReports) {
+    this.world = world;
+    this.readsReports = readsReports;
+  }
+
+  /** Returns each change to the past so far. */
+  List<String> changes() {
+    return List.copyOf(changes);
+  }
+
+  /** A known fault: a case that has moved measures its completed steps by its new version. */
+  private static boolean isKnownFault(JournalEvent event) {
+    return event instanceof CaseMigrationEvent.GoesByVersion;
+  }
+
+  @Override
+  public void changed(CaseState state) {
+    List<JournalEntry> journal = state.file().journal();
+    Past now = new Past(journal.size(), completions(state), reportDates(state));
+    Past before = pasts.put(state.reference(), now);
+    if (before == null) {
+      return;
+    }
+    List<JournalEvent> since =
+        journal.stream().skip(before.entries()).map(JournalEntry::event).toList();
+    if (since.stream()
+        .anyMatch(
+            event ->
+                isKnownFault(event)
+                    || PUT_RIGHT.stream().anyMatch(kind -> kind.isInstance(event)))) {
+      return;
+    }
+    String after =
+        "%s after %s: "
+            .formatted(
+                state.reference(),
+                since.stream().map(event -> event.getClass().getSimpleName()).distinct().toList());
+    boolean sentBack = false;
+    for (Completion done : before.steps().keySet()) {
+      Set<String> was = before.steps().get(done);
+      Set<String> is = now.steps().getOrDefault(done, Set.of());
+      if (is.containsAll(was) || (is.isEmpty() && isRepeated(state, done))) {
+        continue;
+      }
+      if (isSentBack(state, done, since)) {
+        sentBack = true;
+      } else {
+        changes.add(after + done + " was " + was + ", and is " + is);
+      }
+    }
+    if (!sentBack) {
+      before.reportDates().stream()
+          .filter(date -> !now.reportDates().contains(date))
+          .forEach(date -> changes.add(after + "the report no longer has " + date));
+    }
+  }
+
+  /** A step that is done for each person, agency, action or period shows only its latest turn. */
+  private static boolean isRepeated(CaseState state, Completion done) {
+    return status(state, done)
+        .map(StepStatus::step)
+        .filter(
+            step ->
+                step.items().forEach().isPresent()
+                    || step.items().anyNumberOfTimes()
+                    || step.items().reportsOnActions()
+                    || step.recurrence().isPresent()
+                    || step.owner() instanceof Owner.EachInvolvedAgency)
+        .isPresent();
+  }
+
+  /** A decision may withdraw earlier work, which is then owed again, or replace an outcome. */
+  private static boolean isSentBack(CaseState state, Completion done, List<JournalEvent> since) {
+    return since.stream().anyMatch(DecisionEvent.class::isInstance)
+        && status(state, done)
+            .filter(
+                status ->
+                    !status.isDone()
+                        || status.step() instanceof Step.Decision
+                        || status.step() instanceof Step.Endorsement)
+            .isPresent();
+  }
+
+  private static Optional<StepStatus> status(CaseState state, Completion done) {
+    return state.assessment().all().stream()
+        .filter(review -> review.review().equals(done.review()))
+        .flatMap(review -> review.step(done.step()).stream())
+        .findFirst();
+  }
+
+  private static Map<Completion, Set<String>> completions(CaseState state) {
+    Map<Completion, Set<String>> all = new LinkedHashMap<>();
+    for (ReviewStatus review : state.assessment().all()) {
+      for (StepStatus step : review.steps().stream().flatMap(StepStatus::occurrences).toList()) {
+        if (step.state() == StepStatus.State.MET && step.met().isPresent()) {
+          Set<String> record =
+              all.computeIfAbsent(
+                  new Completion(review.review(), step.step().id(), step.met().get()),
+                  any -> new TreeSet<>());
+          record.add("done");
+          if (!(step.step() instanceof Step.Obligation)) {
+            step.outcome().ifPresent(record::add);
+          }
+          step.due().stream()
+              .filter(due -> due.met().isPresent() && due.dueBefore().isPresent())
+              .forEach(due -> record.add(due.state() + " by " + due.dueBefore().get()));
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Reads only the tables, because an author may rewrite the text. */
+  private Set<String> reportDates(CaseState state) {
+    Set<String> dates = new TreeSet<>();
+    for (ReviewStatus review :
+        readsReports ? state.assessment().reviews() : List.<ReviewStatus>of()) {
+      world
+          .casework()
+          .reports()
+          .paper(world.cast().manager(), state.reference(), review.review())
+          .stream()
+          .flatMap(report -> report.passages().stream())
+          .filter(Passage.Table.class::isInstance)
+          .flatMap(table -> DATE.matcher(PaperText.of(List.of(table))).results())
+          .forEach(date -> dates.add(date.group() + " (" + review.review() + ")"));
+    }
+    return dates;
+  }
+}
