@@ -70,8 +70,14 @@ final class PastStays implements Observer {
   @Override
   public void changed(CaseState state) {
     List<JournalEntry> journal = state.file().journal();
-    Past now = new Past(journal.size(), completions(state), reportDates(state));
-    Past before = pasts.put(state.reference(), now);
+    Past before = pasts.get(state.reference());
+    boolean unwritten = before != null && before.entries() == journal.size();
+    Past now =
+        new Past(
+            journal.size(),
+            completions(state),
+            unwritten ? before.reportDates() : reportDates(state));
+    pasts.put(state.reference(), now);
     if (before == null) {
       return;
     }

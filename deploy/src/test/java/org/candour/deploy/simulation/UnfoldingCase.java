@@ -188,7 +188,7 @@ final class UnfoldingCase {
   private void addSchoolsReferral() {
     PublicReferralRules rules = new PublicReferralRules(world.framework());
     ReviewType type =
-        Stream.of(setting.firstType(), setting.rapidType())
+        Stream.of(setting.rapidType(), setting.firstType())
             .map(this::type)
             .filter(
                 each -> rules.types(start).contains(each) && rules.refusal(each, SCHOOL).isEmpty())
@@ -239,10 +239,7 @@ final class UnfoldingCase {
       List<Map<String, Value>> relatives,
       Map<Integer, Map<String, Value>> subjects) {
     Map<String, Value> facts = facts(type, name);
-    Map<String, Value> ofInes = new HashMap<>(details);
-    if (!facts.containsValue(new Value.Text(name))) {
-      ofInes.put(FamilyFields.NAME, new Value.Text(name));
-    }
+
     Map<String, Value> answers =
         world.answers().to(type.referral().questions(), "", new Facts(facts));
     answers.putAll(account(type, agency));
@@ -254,19 +251,23 @@ final class UnfoldingCase {
         agency,
         facts,
         answers,
-        Optional.of(new ReferralCommand.ReferredFamily(ofInes, relatives, subjects)));
+        Optional.of(new ReferralCommand.ReferredFamily(details, relatives, subjects)));
   }
 
   /** Returns the story's facts, and invented ones for whatever else the type asks. */
   private Map<String, Value> facts(ReviewType type, String name) {
     Map<String, Value> facts = new HashMap<>(world.answers().facts(world.framework(), type));
     facts.keySet().removeIf(id -> world.framework().meanings().of(id) == Meaning.SUBJECT_DEATH);
+    // Not every type asks who the subject is.
+    world.framework().facts().values().stream()
+        .filter(fact -> fact.meaning() == Meaning.SUBJECT_NAME)
+        .forEach(fact -> facts.put(fact.id(), new Value.Text(name)));
+    facts.put("born", day(LocalDate.of(2019, 6, 10)));
     facts.replaceAll(
         (id, invented) ->
             switch (id) {
-              case "child-name", "subject-name" -> new Value.Text(name);
               case "subject" -> new Value.Choice("child");
-              case "born" -> day(LocalDate.of(2019, 6, 10));
+
               case "incident-on", "council-aware", "professional-aware" -> day(start.minusDays(1));
               case "panel-notified-on" -> day(world.clock().today());
               case "abuse" -> new Value.Choice("known");
