@@ -91,12 +91,6 @@ class LatenessInvariantTest {
     neglect.overdueCases().forEach(neglect::extend);
     neglect.delay(cases.get(1));
     checkOn.accept(april);
-    for (Event event :
-        world.dice().shuffled(EVENTS).subList(0, TestScope.WHOLE ? EVENTS.size() : 2)) {
-      if (event.strike(Scene.of(world, world.dice().pick(cases)))) {
-        checks.check(event.name());
-      }
-    }
 
     neglect.drop(dropped);
     neglect.sendBack(kept);
@@ -105,6 +99,12 @@ class LatenessInvariantTest {
     checkOn.accept(april.plusYears(1).plusDays(14));
 
     neglect.complete(done);
+    for (Event event :
+        world.dice().shuffled(EVENTS).subList(0, TestScope.WHOLE ? EVENTS.size() : 2)) {
+      if (event.strike(Scene.of(world, world.dice().pick(cases)))) {
+        checks.check(event.name());
+      }
+    }
     neglect.passOn(first);
     checks.check("the case is passed on");
     return checks.differences();
