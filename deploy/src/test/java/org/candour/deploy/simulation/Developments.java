@@ -22,6 +22,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.body.Agency;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
@@ -246,6 +247,16 @@ record Developments(Scene at) {
     Facts known = at.state().assessment().facts();
     Map<String, Value> given = new TreeMap<>(facts);
     given.keySet().removeIf(id -> known.recordedValue(id).isPresent());
+    // Another type may ask for the same person's name as a different fact.
+    CaseSubject.of(known).names().stream()
+        .findFirst()
+        .ifPresent(
+            name ->
+                given.replaceAll(
+                    (id, value) ->
+                        world.framework().meanings().of(id) == Meaning.SUBJECT_NAME
+                            ? new Value.Text(name)
+                            : value));
     facts.forEach(
         (id, value) -> {
           if (value instanceof Value.YesNo

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.reporting.late.LateItem;
@@ -30,7 +32,7 @@ final class LatenessChecks {
   private final World world;
   private final Neglect neglect;
   private final TenantUser manager;
-  private final List<TenantUser> readers = new ArrayList<>();
+
   private final Map<String, LocalDate> firstDue = new HashMap<>();
   private final Set<String> missedDuties = new HashSet<>();
   private final List<String> differences = new ArrayList<>();
@@ -40,8 +42,6 @@ final class LatenessChecks {
     this.world = world;
     this.neglect = neglect;
     manager = world.cast().manager();
-    readers.add(manager);
-    new Readers(world).scrutineer().ifPresent(readers::add);
   }
 
   List<String> differences() {
@@ -58,7 +58,8 @@ final class LatenessChecks {
         "Home",
         List.of(world.casework().home().today(manager, false).orElseThrow().late().orElseThrow()),
         List.of(list.counts()));
-    readers.forEach(reader -> paper(reader, list));
+    paper(manager, list);
+    new Readers(world).scrutineer().ifPresent(reader -> paper(reader, list));
   }
 
   private void reviews(LateList list) {
@@ -148,7 +149,9 @@ final class LatenessChecks {
                   same(
                       "First due date of " + work,
                       List.of(first),
-                      List.of(firstDue.computeIfAbsent(work, any -> first))));
+                      List.of(
+                          firstDue.merge(
+                              work, first, BinaryOperator.minBy(Comparator.naturalOrder())))));
     }
     List<String> duties =
         list.ofKind(LateItem.Kind.RECURRING_TASK).stream().map(LateItem::id).toList();

@@ -102,6 +102,7 @@ class LatenessInvariantTest {
     for (Event event :
         world.dice().shuffled(EVENTS).subList(0, TestScope.WHOLE ? EVENTS.size() : 2)) {
       if (event.strike(Scene.of(world, world.dice().pick(cases)))) {
+        cases.forEach(neglect::abandon); // an event can bring a new deadline
         checks.check(event.name());
       }
     }

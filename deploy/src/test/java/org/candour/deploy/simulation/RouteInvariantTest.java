@@ -52,7 +52,8 @@ class RouteInvariantTest {
   private PersonId neighbour;
 
   static List<Policy> policies() {
-    return TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("mk-together", false));
+    return Policy.namedOr(
+        TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("mk-together", false)));
   }
 
   @ParameterizedTest
