@@ -248,7 +248,7 @@ record Developments(Scene at) {
     Map<String, Value> given = new TreeMap<>(facts);
     given.keySet().removeIf(id -> known.recordedValue(id).isPresent());
     // Another type may ask for the same person's name as a different fact.
-    CaseSubject.of(known).names().stream()
+    CaseSubject.namesOfFirst(known).stream()
         .findFirst()
         .ifPresent(
             name ->
