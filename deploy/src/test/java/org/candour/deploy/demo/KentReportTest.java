@@ -250,7 +250,9 @@ class KentReportTest {
 
       assertThat(after.section("case-details").orElseThrow().printed().toString())
           .containsPattern(
-              "National Panel notified, \\d.*National Panel notified, after the death, \\d");
+              "National Panel notified about [A-Z][^,]+, \\d.*notified about the death of [A-Z][^,]+, \\d");
+      assertThat(after.section("immediate-safety").orElseThrow().text())
+          .startsWith("Referral, before the death: ");
     }
   }
 }

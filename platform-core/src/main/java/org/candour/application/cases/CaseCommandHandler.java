@@ -366,7 +366,7 @@ public record CaseCommandHandler(CommandContext context) {
       return new DeathEventMapper(context, row).eventsFor(withdrawal);
     }
     if (command instanceof FamilyCommand familyCommand) {
-      return List.of(FamilyEventMapper.eventFor(familyCommand, journal.entries()));
+      return FamilyEventMapper.eventsFor(familyCommand, journal.entries());
     }
     if (command instanceof ScrutinyCommand scrutinyCommand) {
       return List.of(ScrutinyEventMapper.eventFor(scrutinyCommand));

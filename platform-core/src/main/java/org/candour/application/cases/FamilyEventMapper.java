@@ -1,5 +1,7 @@
 package org.candour.application.cases;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.domain.journal.FamilyEvent;
@@ -11,7 +13,16 @@ import org.candour.engine.family.Family;
 final class FamilyEventMapper {
   private FamilyEventMapper() {}
 
-  static JournalEvent eventFor(FamilyCommand command, List<JournalEntry> journal) {
+  static List<JournalEvent> eventsFor(FamilyCommand command, List<JournalEntry> journal) {
+    List<JournalEvent> events = new ArrayList<>();
+    if (command instanceof FamilyCommand.RecordSubject) {
+      events.addAll(Family.of(journal, Instant.MAX).statingLinks());
+    }
+    events.add(eventFor(command, journal));
+    return events;
+  }
+
+  private static JournalEvent eventFor(FamilyCommand command, List<JournalEntry> journal) {
     if (command instanceof FamilyCommand.AddRelative add) {
       long added =
           journal.stream()

@@ -14,6 +14,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
@@ -47,8 +48,12 @@ public final class CaseJournalIndex {
   private @Nullable DeathHistory deaths;
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
-    journal = caseFile.journal().asOf(knownAt);
-    frameworks = caseFile.frameworks();
+    this(caseFile.journal().asOf(knownAt), caseFile.frameworks());
+  }
+
+  CaseJournalIndex(Journal journal, FrameworkHistory frameworks) {
+    this.journal = journal;
+    this.frameworks = frameworks;
     journal.active().forEach(this::read);
     asFacts = withSubjects(facts, Long.MAX_VALUE);
 
@@ -80,8 +85,24 @@ public final class CaseJournalIndex {
     return subjectSequences.getOrDefault(member, 0L) + 1;
   }
 
+  boolean hadFurtherSubjects() {
+    return !subjectSequences.isEmpty();
+  }
+
+  /** Returns the sequence number that follows an entry and the people recorded together with it. */
+  long after(KnownEntry entry) {
+    Instant recorded = entry.entry().metadata().recorded();
+    return 1
+        + journal.stream()
+            .filter(other -> other.metadata().recorded().equals(recorded))
+            .mapToLong(JournalEntry::sequence)
+            .max()
+            .orElse(entry.sequence());
+  }
+
   private void read(KnownEntry known) {
     JournalEvent event = known.event();
+    addFacts(Family.aliasesIn(event, frameworks.meanings()), known);
     if (event instanceof FamilyEvent.SubjectRecorded subject) {
       subjectSequences.putIfAbsent(subject.member(), known.sequence());
     }

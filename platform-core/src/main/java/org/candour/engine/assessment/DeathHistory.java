@@ -10,16 +10,21 @@ import java.util.Set;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** When each subject's death entered the record of a case. */
-final class DeathHistory {
+public final class DeathHistory {
   /**
    * The death of someone who was already a subject.
    *
@@ -57,6 +62,48 @@ final class DeathHistory {
                 }
               });
     }
+  }
+
+  /**
+   * Whether an answer about present safety was given, or last corrected, before a subject's death
+   * was known. No paper may then state it as current.
+   *
+   * @param sequence the entry that holds the answer; 0 for a fact of the case
+   */
+  public static boolean overtakes(
+      Journal journal, FrameworkHistory frameworks, Field question, long sequence) {
+    if (question.meaning() != Meaning.PRESENT_SAFETY) {
+      return false;
+    }
+    CaseJournalIndex index = new CaseJournalIndex(journal, frameworks);
+    long place = sequence == 0 ? index.sequenceOf(question.id()) : sequence;
+    return journal
+        .active()
+        .filter(
+            entry ->
+                entry.sequence() == place
+                    || (entry.event() instanceof CorrectionEvent.Corrected correction
+                        && correction.place() == place
+                        && correction.field().equals(question.id())))
+        .reduce((earlier, later) -> later)
+        .filter(index.deaths()::diedSince)
+        .isPresent();
+  }
+
+  /** A referral can be received before a death, and added to the case after it. */
+  private boolean diedSince(KnownEntry entry) {
+    EventTime given =
+        entry.event() instanceof FurtherReferralEvent.ReferralAdded added
+            ? added.received()
+            : entry.happened();
+    return subjectsBefore(Long.MAX_VALUE).keySet().stream()
+        .filter(subject -> hadDied(subject, Long.MAX_VALUE))
+        .anyMatch(
+            subject ->
+                !hadDied(subject, index.after(entry))
+                    || laterDeath(subject, Long.MAX_VALUE)
+                        .filter(death -> death.known().start().isAfter(given.last()))
+                        .isPresent());
   }
 
   private boolean saysWhetherDied(KnownEntry entry) {

@@ -65,7 +65,12 @@ public record StepStatus(
                   .map(
                       notice ->
                           notice.with(
-                              Result.timeOnly(notice.met()).with(notice.result().provenance())))
+                              new Result(
+                                  Optional.empty(),
+                                  Optional.empty(),
+                                  notice.sequence(),
+                                  notice.met(),
+                                  notice.result().provenance())))
                   .toList();
     }
 

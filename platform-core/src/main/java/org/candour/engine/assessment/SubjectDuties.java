@@ -49,12 +49,16 @@ record SubjectDuties(
    */
   private record Round(StepStatus status, List<String> subjects, Map<String, LaterDeath> deaths) {}
 
-  /** Whether it matters whom a step is about. With one subject, only a later death makes it so. */
+  /** Whether it matters whom a step is about. With one subject, it seldom does. */
   boolean distinguishes(Step step) {
     if (index.facts().hasSeveralSubjects()) {
       return isAlwaysOwed(step) || isAboutPeople(step);
     }
-    return index.deaths().hasLaterDeaths() && isRaisedByDeath(step);
+    // A notice about someone who has stopped being a subject must not take the first one's place.
+    return (index.deaths().hasLaterDeaths() && isRaisedByDeath(step))
+        || (index.hadFurtherSubjects()
+            && (isAlwaysOwed(step) || isAboutPeople(step))
+            && records(step).size() > 1);
   }
 
   /**
@@ -99,7 +103,11 @@ record SubjectDuties(
       return List.of(first(status, last.sequence() + 1));
     }
     List<Round> rounds = new ArrayList<>();
-    rounds.add(first(given(status, records.get(0)), records.get(0).sequence() + 1));
+    KnownEntry earliest = records.get(0);
+    rounds.add(
+        first(
+            given(status, earliest),
+            isAlwaysOwed(step) ? index.after(earliest) : earliest.sequence() + 1));
     for (int number = 1; number < records.size(); number++) {
       KnownEntry notice = records.get(number);
       next(given(status, notice), records.get(number - 1), notice.sequence() + 1)
@@ -121,10 +129,9 @@ record SubjectDuties(
   /** A death raises the first notice only if it would not have been owed otherwise. */
   private Round first(StepStatus status, long before) {
     Step step = status.step();
-    List<String> subjects = isAlwaysOwed(step) ? List.of() : answering(Answer.YES, step, before);
     return round(
         status,
-        subjects,
+        answering(Answer.YES, step, before),
         before,
         death ->
             answer(step, restored(factsOf(death.subject(), before), death, Set.of()))
@@ -174,7 +181,7 @@ record SubjectDuties(
                     .filter(death -> death.known().start().isAfter(notice.happened().last()))
                     .isPresent());
     if (isAlwaysOwed(step)) {
-      return !diedSince;
+      return since <= index.after(notice) && !diedSince;
     }
     List<String> concerned = answering(Answer.YES, step, given);
     if (!concerned.isEmpty()) {
@@ -231,7 +238,7 @@ record SubjectDuties(
     Step step = status.step();
     // More time for a later notice does not excuse this one.
     long nextDeath = following.stream().mapToLong(LaterDeath::sequence).min().orElse(NOW);
-    if (round.subjects().isEmpty()) {
+    if (round.subjects().isEmpty() || (!repeated && isAlwaysOwed(step))) {
       return deadlines.apply(ofCase(step, following), Optional.empty(), nextDeath).of(status);
     }
     // A second notice counts from its own dates, so a limit from the referral binds only the first.

@@ -20,6 +20,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 
 /**
  * The subjects of a case with their families and households. Entries store a first subject and list
@@ -123,9 +124,39 @@ public record Family(
     return new Family(subject, changed, subjects);
   }
 
+  /** Returns the first subject's other names as a fact, so that all that reads names finds them. */
+  public static Map<String, Value> aliasesIn(JournalEvent event, Meanings meanings) {
+    Value names = event.answers().get(FamilyFields.OTHER_NAMES);
+    return names != null
+            && event instanceof FamilyEvent change
+            && change.member().equals(SUBJECT)
+            && meanings.of(FamilyFields.OTHER_NAMES) == Meaning.SUBJECT_OTHER_NAMES
+        ? Map.of(FamilyFields.OTHER_NAMES, names)
+        : Map.of();
+  }
+
+  /**
+   * Returns the entries that name the only subject in each relationship that names nobody. They
+   * come before a second subject, who would otherwise put those in doubt.
+   */
+  public List<FamilyEvent> statingLinks() {
+    return relatives.stream()
+        .filter(member -> !hasSeveralSubjects() && !member.unstatedLinks().isEmpty())
+        .<FamilyEvent>map(
+            member -> new FamilyEvent.FamilyMemberChanged(member.id(), member.unstatedLinks()))
+        .toList();
+  }
+
   /** Returns a copy whose subjects also have the details that the case's facts hold. */
   public Family withFacts(Facts facts, Framework framework) {
     Map<String, Value> known = new HashMap<>();
+    for (Field detail : FamilyFields.ofSubject()) {
+      FamilyFields.factFor(detail.id(), framework)
+          .ifPresent(
+              fact ->
+                  detailFrom(fact, facts.of(fact.id()), detail)
+                      .ifPresent(value -> known.put(detail.id(), value)));
+    }
     List<String> names = CaseSubject.namesOfFirst(facts);
     if (!names.isEmpty()) {
       known.put(FamilyFields.NAME, new Value.Text(names.get(0)));
@@ -140,13 +171,6 @@ public record Family(
     }
     if (saysDied(facts)) {
       known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
-    }
-    for (Field detail : FamilyFields.ofSubject()) {
-      FamilyFields.factFor(detail.id(), framework)
-          .ifPresent(
-              fact ->
-                  detailFrom(fact, facts.of(fact.id()), detail)
-                      .ifPresent(value -> known.put(detail.id(), value)));
     }
     List<FamilyMember> all = new ArrayList<>(relatives);
     facts
@@ -232,7 +256,7 @@ public record Family(
    */
   public boolean hasUnstatedLink(FamilyMember member) {
     return furtherSubjects.size() > (isAnySubject(member) ? 1 : 0)
-        && member.statedLinks().size() < member.links().size();
+        && !member.unstatedLinks().isEmpty();
   }
 
   /**

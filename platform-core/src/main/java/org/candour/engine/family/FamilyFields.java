@@ -79,6 +79,9 @@ public final class FamilyFields {
           .map(each -> new Option(each.id(), each.label()))
           .toList();
 
+  private static final Field ALIASES =
+      field(OTHER_NAMES, "Also known as", "Separate names with a semicolon", FieldKind.TEXT);
+
   private static final List<Field> COMMON =
       List.of(
           field(ADDRESS, "Address", "Include the postcode", FieldKind.TEXT),
@@ -90,17 +93,23 @@ public final class FamilyFields {
   /** The details of the subject that a framework can ask for as facts. */
   private static final Map<String, Meaning> SUBJECT_FACTS =
       Map.of(
-          ADDRESS, Meaning.SUBJECT_ADDRESS,
-          SEX, Meaning.SUBJECT_SEX,
-          ETHNICITY, Meaning.SUBJECT_ETHNICITY,
-          DISABILITY, Meaning.SUBJECT_DISABILITY);
+          OTHER_NAMES,
+          Meaning.SUBJECT_OTHER_NAMES,
+          ADDRESS,
+          Meaning.SUBJECT_ADDRESS,
+          SEX,
+          Meaning.SUBJECT_SEX,
+          ETHNICITY,
+          Meaning.SUBJECT_ETHNICITY,
+          DISABILITY,
+          Meaning.SUBJECT_DISABILITY);
 
   private static final Field DATE_OF_DEATH =
       field(DIED_ON, "Date of death", "The year alone is enough", FieldKind.DAY);
   private static final Field NO_CONTACT =
       field(DO_NOT_CONTACT, "Do not contact", "", FieldKind.YES_NO);
   private static final List<Field> OF_SUBJECT =
-      Stream.concat(COMMON.stream(), Stream.of(DATE_OF_DEATH, NO_CONTACT)).toList();
+      Stream.concat(COMMON.stream(), Stream.of(ALIASES, DATE_OF_DEATH, NO_CONTACT)).toList();
 
   private FamilyFields() {}
 
@@ -123,6 +132,15 @@ public final class FamilyFields {
     return Optional.ofNullable(SUBJECT_FACTS.get(detail)).flatMap(framework::factMeaning);
   }
 
+  /** Returns the detail that holds the same for a relative as a fact with this meaning. */
+  public static Optional<String> detailFor(Meaning meaning) {
+    return meaning == Meaning.SUBJECT_BIRTH
+        ? Optional.of(BORN)
+        : SUBJECT_FACTS.keySet().stream()
+            .filter(id -> SUBJECT_FACTS.get(id) == meaning)
+            .findFirst();
+  }
+
   /**
    * Returns every detail of a relative.
    *
@@ -133,11 +151,7 @@ public final class FamilyFields {
         new ArrayList<>(
             List.of(
                 field(NAME, "Full name", "", FieldKind.TEXT),
-                field(
-                    OTHER_NAMES,
-                    "Also known as",
-                    "Separate names with a semicolon",
-                    FieldKind.TEXT),
+                ALIASES,
                 choice(RELATIONSHIP, "Relationship", RELATIONSHIPS),
                 choice(RELATED_TO, "Relationship to", people),
                 choice(SECOND_RELATIONSHIP, "Second relationship", RELATIONSHIPS),

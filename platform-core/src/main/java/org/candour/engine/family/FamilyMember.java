@@ -22,6 +22,7 @@ import org.candour.domain.time.PartialDate;
  * @param details the known details by {@link FamilyFields} id; unknown and erased ones are dropped
  */
 public record FamilyMember(String id, Map<String, Value> details) {
+  private static final int ADULT_AGE = 18;
   private static final Set<String> TITLES =
       Set.of("mr", "mrs", "ms", "miss", "mx", "dr", "adult", "baby", "child");
 
@@ -116,6 +117,13 @@ public record FamilyMember(String id, Map<String, Value> details) {
             });
   }
 
+  /** Whether they may be under 18 on a day; empty if their date of birth is not known. */
+  public Optional<Boolean> isChildOn(LocalDate day) {
+    return born()
+        .flatMap(Value::knownDay)
+        .map(born -> born.last().isAfter(day.minusYears(ADULT_AGE)));
+  }
+
   /** Returns the age with its unit as one letter, such as "7w", to fit a genogram's symbol. */
   public Optional<String> shortAgeOn(LocalDate day) {
     return ageOn(day).map(age -> age.replaceFirst(" (\\w)\\w*$", "$1"));
@@ -190,6 +198,17 @@ public record FamilyMember(String id, Map<String, Value> details) {
                 .filter(link -> details.containsKey(FamilyFields.SECOND_RELATED_TO)))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Returns the details that would name the subject in each relationship that names nobody. */
+  Map<String, Value> unstatedLinks() {
+    Map<String, Value> links = new HashMap<>();
+    link(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO)
+        .ifPresent(link -> links.put(FamilyFields.RELATED_TO, new Value.Choice(link.to())));
+    link(FamilyFields.SECOND_RELATIONSHIP, FamilyFields.SECOND_RELATED_TO)
+        .ifPresent(link -> links.put(FamilyFields.SECOND_RELATED_TO, new Value.Choice(link.to())));
+    links.keySet().removeAll(details.keySet());
+    return links;
   }
 
   /** Returns the names and date of birth, for search and for matching people across cases. */

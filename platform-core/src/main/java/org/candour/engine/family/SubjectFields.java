@@ -33,14 +33,27 @@ public record SubjectFields(Framework framework) {
     return fact.meaning().isShared() && fact.meaning() != Meaning.INCIDENT_DATE;
   }
 
+  /** Whether each subject is asked for it. Of the facts about the incident, only dates are. */
+  public static boolean isAskedOfEach(Field fact) {
+    return !isShared(fact) || fact.kind().is(Meaning.Shape.DATE);
+  }
+
   /**
    * Returns a new subject's answers, with a date of the incident that was left blank as "not
    * known".
    */
   public static Map<String, Value> withOwnDate(List<Field> asked, Map<String, Value> answers) {
+    return withNoDateShared(
+        asked.stream().filter(fact -> fact.meaning() == Meaning.INCIDENT_DATE).toList(), answers);
+  }
+
+  /**
+   * Does so for every date, because the case's dates are not those of someone who joins it later.
+   */
+  public static Map<String, Value> withNoDateShared(List<Field> asked, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>(answers);
     asked.stream()
-        .filter(fact -> fact.meaning() == Meaning.INCIDENT_DATE)
+        .filter(fact -> fact.kind().is(Meaning.Shape.DATE))
         .forEach(fact -> own.putIfAbsent(fact.id(), new Value.NotKnown()));
     return own;
   }

@@ -32,8 +32,8 @@ public final class NoticeText {
   }
 
   private static Stream<String> about(StepStatus notice, CaseView view) {
-    return notice.subjects().stream()
-        .flatMap(id -> view.family().member(id).stream())
+    return view.family().subjects().stream()
+        .filter(subject -> notice.subjects().contains(subject.id()))
         .map(subject -> about(subject, view.family().distinctName(subject), notice));
   }
 

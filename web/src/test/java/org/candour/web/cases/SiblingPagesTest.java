@@ -142,17 +142,20 @@ class SiblingPagesTest {
   }
 
   @Test
-  void ask_for_a_later_death_to_be_notified_although_the_referral_was() {
+  void ask_for_a_later_death_to_be_notified_although_the_harm_was() {
+    var given =
+        new ProgressEvent.StepDone(
+            "review-1", "national-notification", Optional.empty(), Optional.empty(), Map.of());
+    kent.reported(given);
     assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
+
     kent.with(
         new FamilyEvent.SubjectRecorded(
             "relative-1", Map.of("died", YES, "council-aware", day("2026-03-02"))));
     assertThat(notice().state()).isEqualTo(StepStatus.State.OPEN);
     assertThat(notice().subjects()).containsExactly("relative-1");
     assertThat(notice().due().get(0).day().orElseThrow()).isEqualTo("2026-03-09");
-    kent.reported(
-        new ProgressEvent.StepDone(
-            "review-1", "national-notification", Optional.empty(), Optional.empty(), Map.of()));
+    kent.reported(given);
     assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
   }
 

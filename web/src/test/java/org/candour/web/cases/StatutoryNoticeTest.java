@@ -93,22 +93,27 @@ class StatutoryNoticeTest {
   }
 
   @Test
-  void gives_the_report_the_panels_reference() {
+  void gives_the_report_the_panels_reference_for_each_notice() {
     CasePageFixture fixture =
         referred(BundledFrameworks.framework(MK))
-            .reported(
-                new StepDone(
-                    OF_CASE.review(),
-                    OF_CASE.step(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Map.of("panel-reference", new Value.Text("NP-7"))));
+            .reported(withReference("NP-7"))
+            .with(new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(true))))
+            .reported(withReference("NP-8"));
     CaseView view = fixture.view();
 
     assertThat(
             ReviewRecord.current(view, view.assessment().reviews().get(0))
                 .recipientReference(fixture.type.report().orElseThrow()))
-        .contains("NP-7");
+        .contains("NP-7 and NP-8");
+  }
+
+  private static StepDone withReference(String reference) {
+    return new StepDone(
+        OF_CASE.review(),
+        OF_CASE.step(),
+        Optional.empty(),
+        Optional.empty(),
+        Map.of("panel-reference", new Value.Text(reference)));
   }
 
   @ParameterizedTest

@@ -18,6 +18,7 @@ import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.AddReferral;
@@ -32,6 +33,7 @@ import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Referrer;
@@ -61,6 +63,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
@@ -489,18 +492,47 @@ reviews:
     assertThat(view("mo").referrals().all()).hasSize(2);
   }
 
-  @Test
-  void points_out_a_date_that_differs_from_the_case() {
-    String referral =
-        done(desk.send(desk.answers(ACCOUNT).with("fact-born", LocalDate.of(2018, 2, 3))))
-            .reference();
-    var form =
-        new AddReferralForm(
-            referral,
-            desk.view("mo", referral).sent().orElseThrow(),
-            desk.casework.cases().view(mo, reference).orElseThrow());
-    assertThat(html(form.flow().show()))
-        .contains(
-            "gives 3 February 2018 as the date of birth for Nia Alder", "What the referrer wrote");
+  @ParameterizedTest
+  @CsvSource({"case,10 June 2019,false", "referral,3 February 2018,true"})
+  void fills_blanks_keeps_another_name_and_asks_about_a_conflict(
+      String right, String born, boolean warned) {
+    FormData answers =
+        desk.answers(ACCOUNT)
+            .with("fact-child-name", "Nia Varga")
+            .with("fact-born", LocalDate.of(2018, 2, 3))
+            .with(ReferralFamilyForm.SUBJECT + "sex", "female")
+            .with(ReferralFamilyForm.SUBJECT + "address", "9 Sloe Road");
+    AddReferralForm form = form(done(desk.send(answers)).reference());
+    FormData same =
+        FormData.empty()
+            .with("person-0", "EXISTING")
+            .with("person-0-same", "subject")
+            .with("person-1", "LEFT_OUT")
+            .with("warnings", warned ? "yes" : "no")
+            .with("relative-1-no-contact", warned ? "yes" : "");
+
+    assertThat(html(submit(form, same)))
+        .contains("Select which answer to “Date of birth”", "3 February 2018, as in the referral");
+    assertThat(submit(form, same.with("person-0-subject-fact-born", right)).getStatus())
+        .isEqualTo(303);
+
+    FamilyMember nia = view("mo").family().subjects().get(0);
+    assertThat(CaseSubject.of(view("mo").assessment().facts()).displayText())
+        .isEqualTo("Nia Alder, Nia Varga, born " + born);
+    assertThat(nia.sex()).isPresent();
+    assertThat(nia.address().isEmpty()).isEqualTo(warned);
+
+    done(
+        desk.casework
+            .cases()
+            .execute(
+                mo,
+                reference,
+                new FamilyCommand.ChangeFamilyMember(
+                    "subject", Map.of("also-known-as", new Value.NotKnown())),
+                CommandOptions.now().withVersionTag(view("mo").tag())));
+    assertThat(view("mo").family().subjects().get(0).otherNames())
+        .as("after a wrong merge")
+        .isEmpty();
   }
 }

@@ -7,6 +7,9 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.referrals.ReferredPerson;
 
@@ -20,6 +23,13 @@ public record SubjectStorage(CaseView view) {
     return member.isSubject()
         ? new ReviewCommand.RecordFacts(facts)
         : new FamilyCommand.RecordSubject(member.id(), facts);
+  }
+
+  /** Returns the entry that changes some of a subject's facts. */
+  public static JournalEvent eventFor(FamilyMember member, Map<String, Value> facts) {
+    return member.isSubject()
+        ? new ReviewEvent.FactsRecorded(facts)
+        : new FamilyEvent.SubjectRecorded(member.id(), facts);
   }
 
   /**

@@ -1,18 +1,22 @@
 package org.candour.application.cases.family;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
@@ -30,7 +34,6 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
   public static final String NO_DEATH = "No death is recorded";
 
   private static final int MOST_NAMED = 3;
-  private static final int ADULT_AGE = 18;
 
   /** Something that happened to a subject, with its date if that is known. */
   public record LifeEvent(String label, Optional<Value> date) {}
@@ -92,27 +95,70 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
   }
 
   private String ageGroup(LocalDate today) {
-    LocalDate latestBirth = facts.dayOf(Meaning.INCIDENT_DATE).orElse(today).minusYears(ADULT_AGE);
     return member
-        .born()
-        .flatMap(Value::knownDay)
-        .map(born -> born.last().isAfter(latestBirth) ? "children" : "adults")
+        .isChildOn(facts.dayOf(Meaning.INCIDENT_DATE).orElse(today))
+        .map(child -> child ? "children" : "adults")
         .orElse("people");
   }
 
   /** Returns "About A and B." for a step that concerns particular subjects. */
   public static Optional<String> about(StepStatus step, CaseView view) {
-    List<String> names =
-        all(view).stream()
-            .filter(subject -> step.subjects().contains(subject.member().id()))
-            .map(
-                subject ->
-                    (step.schedule().deaths().containsKey(subject.member().id())
-                            ? "the death of "
-                            : "")
-                        + subject.name())
+    return concerning(step, view.family()).map(whom -> "About " + whom + ".");
+  }
+
+  /** Returns text such as " about the death of A", to follow the name of the notice in an entry. */
+  public static String aboutNotice(long sequence, Assessment assessment, Family family) {
+    return assessment.all().stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(step -> step.step() instanceof Step.Obligation duty && !duty.recipients().isEmpty())
+        .flatMap(StepStatus::occurrences)
+        .filter(notice -> notice.sequence().equals(Optional.of(sequence)))
+        .flatMap(notice -> aboutNotice(notice, family).stream())
+        .findFirst()
+        .orElse("");
+  }
+
+  public static Optional<String> aboutNotice(StepStatus notice, Family family) {
+    return concerning(notice, family).map(" about "::concat);
+  }
+
+  /** A notice that was given stays, even if the death or the subject is withdrawn. */
+  private static Optional<String> concerning(StepStatus step, Family family) {
+    List<String> names = new ArrayList<>();
+    List<String> deaths = new ArrayList<>();
+    for (FamilyMember person :
+        Stream.concat(family.subjects().stream(), family.nonSubjects().stream()).toList()) {
+      String name = family.distinctName(person);
+      if (step.schedule().deaths().containsKey(person.id())) {
+        deaths.add(
+            "the death of "
+                + name
+                + (step.isDone() && !person.hasDied() ? " (recorded by mistake)" : ""));
+      } else if (step.subjects().contains(person.id())) {
+        names.add(name);
+      }
+    }
+    // The other way round, “the death of A and B” would say that both had died.
+    names.addAll(deaths);
+    return names.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(names));
+  }
+
+  /** Returns a fact's answer, for each subject if it is their own or differs between them. */
+  public static String answerTo(Field fact, Family family, Facts facts) {
+    List<SubjectView> subjects = all(family, facts);
+    if (fact.meaning() == Meaning.SUBJECT_NAME) {
+      return Sentence.and(subjects.stream().map(SubjectView::name).toList());
+    }
+    List<String> texts =
+        subjects.stream()
+            .map(subject -> fact.displayText(subject.facts().of(fact.id())))
+            .distinct()
             .toList();
-    return names.isEmpty() ? Optional.empty() : Optional.of("About " + Sentence.and(names) + ".");
+    return texts.size() == 1
+            && !facts.isAnsweredForEach(fact.id())
+            && fact.meaning() != Meaning.SUBJECT_DEATH
+        ? texts.get(0)
+        : answersTo(fact, subjects);
   }
 
   /** Returns the same for a task. */

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.Contributions;
 import org.candour.application.reviews.reports.DocumentNames;
@@ -190,11 +190,17 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   private List<String> keyDates() {
     return view.framework().facts().values().stream()
         .filter(field -> !field.personal())
-        .flatMap(
+        .filter(
             field ->
-                view.assessment().facts().of(field.id()) instanceof Value.Moment moment
-                    ? Stream.of(field.label() + ": " + moment.displayText())
-                    : Stream.empty())
+                SubjectView.all(view).stream()
+                    .anyMatch(subject -> subject.facts().of(field.id()) instanceof Value.Moment))
+        .map(
+            field ->
+                field.label()
+                    + ": "
+                    + (view.family().hasSeveralSubjects()
+                        ? SubjectView.answerTo(field, view.family(), view.assessment().facts())
+                        : view.assessment().facts().of(field.id()).displayText()))
         .toList();
   }
 

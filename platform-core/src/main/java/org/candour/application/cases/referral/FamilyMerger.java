@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.cases.family.SubjectStorage;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.ContactWarning;
 import org.candour.application.common.command.PublicReferralCommand.PersonChoice;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.RequestContext;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
@@ -32,9 +34,10 @@ import org.candour.engine.referrals.ReferredPerson;
 
 /** Turns the choices about a further referral's people into changes to the case's family. */
 final class FamilyMerger {
-  private static final Value YES = new Value.YesNo(true);
+
   private final RequestContext.OpenedCase opened;
   private final SentReferral sent;
+  private final Framework framework;
   private final Family family;
   private final Map<String, ReferredPerson> people = new LinkedHashMap<>();
   private final Map<String, PersonChoice> choices = new HashMap<>();
@@ -53,7 +56,14 @@ final class FamilyMerger {
       PublicReferralCommand.AddReferral command) {
     this.opened = opened;
     this.sent = sent;
-    family = Family.of(opened.journal().entries(), Instant.MAX);
+    framework =
+        opened.assessment().reviews().stream()
+            .reduce((earlier, later) -> later)
+            .flatMap(review -> opened.caseFile().frameworks().version(review.version()))
+            .orElse(sent.framework());
+    family =
+        Family.of(opened.journal().entries(), Instant.MAX)
+            .withFacts(opened.assessment().facts(), framework);
     family.members().forEach(member -> members.put(member.id(), member.id()));
     sent.people().forEach(person -> people.put(PersonChoice.idAt(person.position()), person));
     for (PersonChoice choice : command.people()) {
@@ -63,7 +73,11 @@ final class FamilyMerger {
       }
     }
     assignIds();
-    addPeople();
+    addPeople(
+        !command.warnings().isEmpty()
+            || new WarnedAddresses(
+                    opened.caseFile().journal(), opened.caseFile().frameworks().meanings())
+                .hasWarnings());
     addWarnings(command.warnings());
   }
 
@@ -109,51 +123,57 @@ final class FamilyMerger {
   }
 
   /** A person can be related only to someone who is recorded, so some links have to follow. */
-  private void addPeople() {
+  private void addPeople(boolean warned) {
     List<FamilyMember> described = sent.family().members();
+    List<Change> links = new ArrayList<>();
+    List<Change> subjects = new ArrayList<>();
     Set<String> recorded = new HashSet<>(family.members().stream().map(FamilyMember::id).toList());
-    List<Change> later = new ArrayList<>();
     for (ReferredPerson person : people.values()) {
       PersonChoice choice = choice(person);
       String member = members.get(choice.person());
       if (member == null) {
         continue;
       }
+      FamilyMember referred = described.get(person.position());
+      Map<String, Value> later = new HashMap<>();
       if (choice.as() == PersonChoice.Place.EXISTING) {
-        carryWarnings(person, member);
-        continue;
-      }
-      Map<String, Value> details = detailsOf(described.get(person.position()), choice);
-      for (String link : List.of(FamilyFields.RELATED_TO, FamilyFields.SECOND_RELATED_TO)) {
-        Value other = details.get(link);
-        if (other != null && !recorded.contains(other.displayText())) {
-          details.remove(link);
-          later.add(
-              new Change(
-                  choice.person(),
-                  new FamilyEvent.FamilyMemberChanged(member, Map.of(link, other))));
+        FamilyMember held = family.member(member).orElseThrow();
+        new PersonMerge(framework, opened.assessment(), held, sent, referred, warned)
+            .events(choice.replacing())
+            .forEach(event -> changes.add(new Change(choice.person(), event)));
+        if (held.links().isEmpty() && !SubjectStorage.isNamedInCaseDetails(held)) {
+          later.putAll(referred.details());
+          later.keySet().retainAll(Set.of(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO));
+          relink(
+              later,
+              FamilyFields.RELATIONSHIP,
+              FamilyFields.RELATED_TO,
+              linked(later, FamilyFields.RELATED_TO));
         }
+      } else {
+        Map<String, Value> details = detailsOf(referred, choice);
+        for (String link : List.of(FamilyFields.RELATED_TO, FamilyFields.SECOND_RELATED_TO)) {
+          if (details.containsKey(link) && !recorded.contains(details.get(link).displayText())) {
+            later.put(link, details.remove(link));
+          }
+        }
+        changes.add(new Change(choice.person(), new FamilyEvent.RelativeAdded(member, details)));
+        recorded.add(member);
       }
-      changes.add(new Change(choice.person(), new FamilyEvent.RelativeAdded(member, details)));
-      recorded.add(member);
-      if (choice.as() == PersonChoice.Place.SUBJECT) {
-        later.add(
+      if (!later.isEmpty()) {
+        links.add(new Change(choice.person(), new FamilyEvent.FamilyMemberChanged(member, later)));
+      }
+      if (choice.as() == PersonChoice.Place.SUBJECT
+          || choice.replacing().contains(PersonMerge.AS_SUBJECT)) {
+        subjects.add(
             new Change(choice.person(), new FamilyEvent.SubjectRecorded(member, factsOf(person))));
       }
     }
-    changes.addAll(later);
-  }
-
-  /** Someone who is already in the case keeps their details, and gains the referrer's warnings. */
-  private void carryWarnings(ReferredPerson person, String member) {
-    Map<String, Value> warnings = new HashMap<>(person.details());
-    warnings.keySet().retainAll(WarnedAddresses.WARNINGS);
-    warnings.values().removeIf(value -> !value.equals(YES));
-    if (!warnings.isEmpty()) {
-      changes.add(
-          new Change(
-              choice(person).person(), new FamilyEvent.FamilyMemberChanged(member, warnings)));
+    changes.addAll(links);
+    if (!subjects.isEmpty()) {
+      family.statingLinks().forEach(event -> changes.add(new Change("people", event)));
     }
+    changes.addAll(subjects);
   }
 
   private Map<String, Value> detailsOf(FamilyMember described, PersonChoice choice) {
@@ -208,15 +228,12 @@ final class FamilyMerger {
 
   /** Returns the facts that the case's own policy records for each subject. */
   private Map<String, Value> factsOf(ReferredPerson person) {
-    Framework framework =
-        opened.assessment().reviews().stream()
-            .reduce((earlier, later) -> later)
-            .flatMap(review -> opened.caseFile().frameworks().version(review.version()))
-            .orElse(sent.framework());
     List<Field> asked = new SubjectFields(framework).all();
-    Map<String, Value> facts = new HashMap<>(person.facts().orElse(Map.of()));
+    Map<String, Value> facts =
+        new HashMap<>(
+            sent.facts().statedBySubject().getOrDefault(person.id(), Facts.none()).values());
     ReferralTransfer.retainValid(facts, asked);
-    return SubjectFields.withOwnDate(asked, facts);
+    return SubjectFields.withNoDateShared(asked, facts);
   }
 
   private void addWarnings(List<ContactWarning> warnings) {
@@ -236,7 +253,7 @@ final class FamilyMerger {
             new Change(
                 warning.person(),
                 new FamilyEvent.FamilyMemberChanged(
-                    member, Map.of(FamilyFields.DO_NOT_CONTACT, YES))));
+                    member, Map.of(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(true)))));
       }
       if (warning.safetyWarning().filter(text -> !text.isBlank()).isPresent()) {
         String all =

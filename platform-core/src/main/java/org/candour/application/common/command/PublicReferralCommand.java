@@ -85,10 +85,24 @@ public sealed interface PublicReferralCommand extends Command {
    * @param member who they already are or, if they are new, whose relative: a member of the family
    *     or another person in the referral
    * @param relationship replaces the one that the referrer gave
+   * @param replacing the conflicts with the case in which the referral is right
    */
   @Stored
   record PersonChoice(
-      String person, Place as, Optional<String> member, Optional<String> relationship) {
+      String person,
+      Place as,
+      Optional<String> member,
+      Optional<String> relationship,
+      List<String> replacing) {
+    public PersonChoice {
+      replacing = List.copyOf(Objects.requireNonNullElse(replacing, List.of()));
+    }
+
+    public PersonChoice(
+        String person, Place as, Optional<String> member, Optional<String> relationship) {
+      this(person, as, member, relationship, List.of());
+    }
+
     /** Their place in the case. */
     @Stored
     public enum Place {

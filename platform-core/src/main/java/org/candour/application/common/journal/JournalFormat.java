@@ -152,6 +152,7 @@ public final class JournalFormat {
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
+            .addMixIn(PublicReferralCommand.PersonChoice.class, AddReferralMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
             .addMixIn(ReviewCommand.OpenReview.class, OpenReviewMixin.class)
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
@@ -208,6 +209,9 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     List<PublicReferralCommand.ContactWarning> warnings();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<String> replacing();
   }
 
   /** Omits empty values, which a reader treats as unknown. */

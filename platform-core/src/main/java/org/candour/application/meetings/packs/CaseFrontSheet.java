@@ -26,6 +26,7 @@ import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.DeathHistory;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
@@ -112,10 +113,8 @@ record CaseFrontSheet(
   private String describe(Relatives.Relative relative) {
     FamilyMember member = relative.member();
     boolean livesThere = !view.family().isAnySubject(member) && member.inHousehold();
-    return member.displayName()
-        + " ("
-        + relative.relationship()
-        + (livesThere ? ", in the household)" : ")");
+    String state = member.hasDied() ? ", died" : livesThere ? ", in the household" : "";
+    return member.displayName() + " (" + relative.relationship() + state + ")";
   }
 
   private Line reference() {
@@ -179,7 +178,10 @@ record CaseFrontSheet(
     return listed(
         view.family().nonSubjects().stream()
             .filter(member -> member.inHousehold() == inHousehold)
-            .map(view.family()::nameWithRelationship)
+            .map(
+                member ->
+                    view.family().nameWithRelationship(member)
+                        + (member.hasDied() ? " (died)" : ""))
             .toList());
   }
 
@@ -334,14 +336,15 @@ record CaseFrontSheet(
     for (Field fact : view.framework().facts().values()) {
       if (fact.meaning() == meaning && view.assessment().facts().isAnsweredForEach(fact.id())) {
         lines.add(
-            new Line(
-                fact.label(),
+            line(
+                fact,
+                0,
                 SubjectView.forEach(
                     SubjectView.all(view),
                     own -> twoSentences(fact.displayText(own.of(fact.id()))))));
       } else {
         Value value = view.assessment().facts().of(fact.id());
-        add(fact, meaning, value, () -> Attribution.ofFact(fact.id(), value, entries), lines);
+        add(fact, meaning, value, 0, () -> Attribution.ofFact(fact.id(), value, entries), lines);
       }
     }
     Map<Long, CaseReferral> referrals =
@@ -354,6 +357,7 @@ record CaseFrontSheet(
               answer.field(),
               meaning,
               answer.value(),
+              referral.sequenceOf(answer.field()),
               () -> attribution(referral, answer.field().id(), entries),
               lines);
         }
@@ -366,6 +370,7 @@ record CaseFrontSheet(
             question.field(),
             meaning,
             value == null ? new Value.NotKnown() : value.open(),
+            entry.sequence(),
             () -> attribution(entry, question.field().id(), entries),
             lines);
       }
@@ -416,13 +421,24 @@ record CaseFrontSheet(
         .map(fact -> Attribution.ofFact(question, fact, entries));
   }
 
-  private static void add(
-      Field field, Meaning meaning, Value value, Supplier<Attribution> source, List<Line> lines) {
+  private void add(
+      Field field,
+      Meaning meaning,
+      Value value,
+      long sequence,
+      Supplier<Attribution> source,
+      List<Line> lines) {
     if (field.meaning() == meaning
         && !(value instanceof Value.NotKnown || value instanceof Value.Erased)) {
-      lines.add(
-          new Line(field.label(), source.get().after(twoSentences(field.displayText(value)))));
+      lines.add(line(field, sequence, source.get().after(twoSentences(field.displayText(value)))));
     }
+  }
+
+  private Line line(Field question, long sequence, String answer) {
+    boolean overtaken =
+        DeathHistory.overtakes(
+            Journal.of(view.history()).asOf(made), view.frameworks(), question, sequence);
+    return new Line(question.label(), overtaken ? "Not recorded since the death" : answer);
   }
 
   private static String twoSentences(String answer) {

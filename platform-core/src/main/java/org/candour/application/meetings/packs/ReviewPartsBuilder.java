@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.Passage;
@@ -259,7 +260,9 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     String name = source.stepName();
     Optional<String> agency = source.agency().map(snapshot::agency);
     if (agency.isEmpty()) {
-      return name;
+      return name
+          + SubjectView.aboutNotice(
+              source.sequence(), snapshot.view().assessment(), snapshot.view().family());
     }
 
     if (isNilReturn(source)) {

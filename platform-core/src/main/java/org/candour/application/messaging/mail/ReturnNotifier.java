@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.request.CommandContext;
@@ -138,7 +139,7 @@ public final class ReturnNotifier {
   }
 
   /**
-   * The people of every agency that was asked, if this entry added a subject or replaced the name
+   * The people of every agency that was asked, if this entry added a subject or changed the names
    * or date of birth of one.
    */
   private static Stream<PersonId> searchedWithWrongDetails(
@@ -180,7 +181,8 @@ public final class ReturnNotifier {
   }
 
   private static boolean differs(CaseSubject before, CaseSubject after) {
-    return !after.names().containsAll(before.names())
+    return (!before.names().isEmpty()
+            && !Set.copyOf(before.names()).equals(Set.copyOf(after.names())))
         || (before.born().isPresent() && !before.born().equals(after.born()));
   }
 
@@ -253,7 +255,9 @@ public final class ReturnNotifier {
         MailItem.of(
             MailKind.YOURS,
             "Action needed: Search your records again (" + reference + ")",
-            (added ? "We have added a person to" : "We have corrected the name or date of birth in")
+            (added
+                    ? "We have added a person to"
+                    : "We have corrected the names or date of birth in")
                 + " our information request for case "
                 + reference
                 + ". Please search your records again, even if you have sent a return or a nil return.",

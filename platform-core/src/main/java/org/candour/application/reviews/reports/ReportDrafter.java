@@ -5,13 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.write.drawing.Drawing;
 import org.candour.document.write.pdf.Passage;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
@@ -104,20 +102,7 @@ record ReportDrafter(
         || !record.answers().facts().hasSeveralSubjects()) {
       return answer.text();
     }
-    Facts facts = record.answers().facts();
-    List<SubjectView> subjects = SubjectView.all(record.family(), facts);
-    Field fact = answer.field();
-    if (fact.meaning() == Meaning.SUBJECT_NAME) {
-      return Sentence.and(subjects.stream().map(SubjectView::name).toList());
-    }
-    if (fact.meaning() == Meaning.SUBJECT_DEATH) {
-      return SubjectView.answersTo(fact, subjects);
-    }
-    Function<Facts, String> text = own -> fact.displayText(own.of(fact.id()));
-    List<String> texts = subjects.stream().map(SubjectView::facts).map(text).distinct().toList();
-    return texts.size() == 1 && !facts.isAnsweredForEach(fact.id())
-        ? texts.get(0)
-        : SubjectView.answersTo(fact, subjects);
+    return SubjectView.answerTo(answer.field(), record.family(), record.answers().facts());
   }
 
   /** The case's own dates, such as the incident's, come before those of the review. */
@@ -190,18 +175,22 @@ record ReportDrafter(
       rows.add(
           List.of(
               template.recipient() + " reference",
-              record.recipientReference(template).orElse(NOT_RECORDED)));
+              record.recipientReference(template, datesEachEvent).orElse(NOT_RECORDED)));
     }
     rows.add(List.of(REFERRAL_RECEIVED, LondonTime.format(record.review().opened().day())));
     for (StepStatus step : record.review().steps()) {
       if (step.step() instanceof Step.Obligation notice
           && notice.recipientNames().contains(template.recipient())
           && template.drawsOn(record.review().type(), notice.id())) {
-        for (StepStatus given : datesEachEvent ? step.occurrences().toList() : List.of(step)) {
+        for (StepStatus given : printed(step)) {
+          String label =
+              notice.doneName()
+                  + SubjectView.aboutNotice(given, record.family())
+                      .filter(about -> datesEachEvent)
+                      .orElse("");
           given
               .knownDate()
-              .ifPresent(
-                  met -> rows.add(List.of(describeNotice(given), LondonTime.format(met.day()))));
+              .ifPresent(met -> rows.add(List.of(label, LondonTime.format(met.day()))));
         }
       }
     }
@@ -235,10 +224,13 @@ record ReportDrafter(
     return rows;
   }
 
-  /** A notice that a later death raised says so, or it would read as a late first notice. */
-  private String describeNotice(StepStatus notice) {
-    boolean ofDeath = datesEachEvent && !notice.schedule().deaths().isEmpty();
-    return notice.step().doneName() + (ofDeath ? ", after the death" : "");
+  /** Earlier layouts give the latest notice, and did not wait for a further subject's. */
+  private List<StepStatus> printed(StepStatus step) {
+    List<StepStatus> notices =
+        (datesEachEvent ? record.notices(step) : step.occurrences())
+            .filter(notice -> notice.isDone() || !notice.schedule().deaths().isEmpty())
+            .toList();
+    return datesEachEvent || notices.isEmpty() ? notices : List.of(notices.get(notices.size() - 1));
   }
 
   private List<List<String>> subject() {

@@ -18,10 +18,12 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.DeathHistory;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -118,13 +120,52 @@ public final class ReviewRecord {
         .toList();
   }
 
-  /** Returns the recipient's own reference for the case, if it has been recorded. */
+  /** Returns the recipient's own references for the case: one for each notice that has one. */
   public Optional<String> recipientReference(ReportTemplate template) {
-    return template.referenceQuestion().stream()
-        .flatMap(id -> answers.to(id, template))
-        .filter(answer -> answer.value().open() instanceof Value.Text)
-        .map(ReviewAnswer::text)
-        .findFirst();
+    return recipientReference(template, true);
+  }
+
+  Optional<String> recipientReference(ReportTemplate template, boolean ofEachNotice) {
+    Stream<ReviewAnswer> ofNotices =
+        review.steps().stream()
+            .filter(step -> ofEachNotice)
+            .filter(
+                step ->
+                    step.step().tellsNationalPanel()
+                        && template.drawsOn(review.type(), step.step().id()))
+            .flatMap(this::notices)
+            .flatMap(answers::of);
+    List<String> references =
+        template.referenceQuestion().stream()
+            .flatMap(
+                id ->
+                    Stream.concat(
+                        ofNotices.filter(answer -> answer.field().id().equals(id)),
+                        answers.to(id, template)))
+            .filter(answer -> answer.value().open() instanceof Value.Text)
+            .map(ReviewAnswer::text)
+            .distinct()
+            .limit(ofEachNotice ? Long.MAX_VALUE : 1)
+            .toList();
+    return references.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(references));
+  }
+
+  /**
+   * Returns each time that a step was owed. If it is also a duty of the case, that one says for
+   * whom.
+   */
+  Stream<StepStatus> notices(StepStatus step) {
+    return step.step()
+        .sameAs()
+        .flatMap(id -> view.assessment().caseDuties().flatMap(duties -> duties.step(id)))
+        .filter(duty -> duty.firstOccurrence().met().isPresent())
+        .orElse(step)
+        .occurrences();
+  }
+
+  /** Whether a later death has overtaken an answer. */
+  boolean isOvertaken(ReviewAnswer answer) {
+    return DeathHistory.overtakes(journal, view.frameworks(), answer.field(), answer.sequence());
   }
 
   /** Returns the events that agencies marked as key in their chronologies, in date order. */

@@ -131,7 +131,10 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
 
   private String cited(ReviewAnswer answer) {
     if (ReportLayout.isConcise(status)) {
-      return record.answers().attribution(answer).before(answer.text());
+      Attribution source = record.answers().attribution(answer);
+      return record.isOvertaken(answer)
+          ? source.source() + ", before the death: " + answer.text()
+          : source.before(answer.text());
     }
     if (!ReportLayout.citesSources(status)) {
       return paragraph(answer);

@@ -172,6 +172,8 @@ class FamilyTest {
     CaseView both =
         scenario.execute(
             new FamilyCommand.RecordSubject("relative-2", Map.of("child", new Value.YesNo(true))));
+    assertThat(both.family().relationshipsOf(both.family().nonSubjects().get(0)))
+        .containsExactly("Evie Hartwell’s mother");
     assertThat(scenario.referredBefore("Oscar Quill", "relationship=mother"))
         .filteredOn(row -> row.reference().equals(reference))
         .extracting(ListRows.CaseRow::found)

@@ -12,6 +12,7 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
@@ -36,21 +37,38 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
     return submitted.is("then", "withdraw");
   }
 
-  private List<Field> fields() {
+  private List<Field> asked() {
     return new SubjectFields(view.framework())
-        .askedBy(view.assessment().reviews().stream().map(ReviewStatus::type).toList()).stream()
-            // An answer stored in the case details would change for the other subjects too.
-            .filter(
-                fact ->
-                    !SubjectFields.isShared(fact) || !SubjectStorage.isNamedInCaseDetails(member))
-            .toList();
+        .askedBy(view.assessment().reviews().stream().map(ReviewStatus::type).toList());
+  }
+
+  private List<Field> fields() {
+    return asked().stream()
+        // An answer stored in the case details would change for the other subjects too.
+        .filter(
+            fact -> !SubjectFields.isShared(fact) || !SubjectStorage.isNamedInCaseDetails(member))
+        .filter(fact -> !isAdding() || !datesANotice(fact))
+        .toList();
+  }
+
+  /** A new subject's notice is a task of its own, which asks for its date. */
+  private boolean datesANotice(Field fact) {
+    return view.assessment().reviews().stream()
+        .flatMap(review -> review.type().steps().stream())
+        .anyMatch(
+            step ->
+                step instanceof Step.Obligation duty
+                    && duty.doneOn().equals(Optional.of(fact.id())));
+  }
+
+  private Map<String, Value> withOwnDates(Map<String, Value> answers) {
+    return SubjectFields.withNoDateShared(asked(), answers);
   }
 
   private Facts stored() {
     Facts ofCase = view.assessment().facts();
     if (isAdding()) {
-      return new SubjectFields(view.framework())
-          .factsOf(member, SubjectFields.withOwnDate(fields(), Map.of()), ofCase);
+      return new SubjectFields(view.framework()).factsOf(member, withOwnDates(Map.of()), ofCase);
     }
     return ofCase.statedBySubject().getOrDefault(member.id(), Facts.none());
   }
@@ -91,8 +109,7 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
     return changes.isEmpty() && !isAdding()
         ? Optional.empty()
         : Optional.of(
-            SubjectStorage.commandFor(
-                member, isAdding() ? SubjectFields.withOwnDate(fields(), changes) : changes));
+            SubjectStorage.commandFor(member, isAdding() ? withOwnDates(changes) : changes));
   }
 
   FormFlow flow() {
@@ -133,7 +150,7 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
   private List<Question> questions(boolean shared, List<FieldError> errors) {
     FormData shown = edits().forRedisplay();
     return fields().stream()
-        .filter(field -> SubjectFields.isShared(field) == shared)
+        .filter(field -> SubjectFields.isAskedOfEach(field) != shared)
         .map(
             field ->
                 Question.of(

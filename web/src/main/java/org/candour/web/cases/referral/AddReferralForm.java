@@ -2,25 +2,24 @@ package org.candour.web.cases.referral;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
+import org.candour.application.cases.referral.PersonMerge;
+import org.candour.application.cases.referral.PersonMerge.Conflict;
 import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.ContactWarning;
 import org.candour.application.common.command.PublicReferralCommand.PersonChoice;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Meaning;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
+import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relationship;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
@@ -110,7 +109,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
         .toList();
   }
 
-  /** Suggests who is already in the case, where only one person there has the same name. */
+  /** Suggests who is already in the case, where only one person there has a matching name. */
   FormData suggestions() {
     FormData data = FormData.empty();
     for (Person person : referred()) {
@@ -140,6 +139,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
                         "Select yes if the referral warns about contact with anyone")
                     .onlyIf(data -> !living().isEmpty()))
             .controls(living().stream().map(Person::warning).toList())
+            .check(this::conflictErrors)
             .check(this::warningErrors);
     for (Person person : inCase().toList()) {
       flow = flow.refusalAt(person.id(), person.warning().name());
@@ -167,12 +167,20 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
         warnings(data));
   }
 
-  private static PersonChoice choice(Person person, FormData data) {
+  private PersonChoice choice(Person person, FormData data) {
     String id = person.id();
     PersonChoice.Place place = person.place().get(data);
     return switch (place) {
       case EXISTING ->
-          new PersonChoice(id, place, Control.text(id + "-same").find(data), Optional.empty());
+          new PersonChoice(
+              id,
+              place,
+              Control.text(id + "-same").find(data),
+              Optional.empty(),
+              conflicts(person, data).stream()
+                  .filter(conflict -> data.is(control(person, conflict, data), "referral"))
+                  .map(Conflict::id)
+                  .toList());
       case RELATIVE ->
           new PersonChoice(
               id,
@@ -197,42 +205,78 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
 
   private List<Person> namesakes(Person person) {
     return inCase()
-        .filter(other -> person.member().name().filter(other.name()::equalsIgnoreCase).isPresent())
+        .filter(
+            other ->
+                person.member().name().filter(other.name()::equalsIgnoreCase).isPresent()
+                    || person.member().identity().isSamePerson(other.member().identity()))
         .toList();
   }
 
-  /** Describes the dates that differ from those of someone in the case with the same name. */
-  public List<String> differences(Person person) {
-    List<String> differences = new ArrayList<>();
-    for (Person known : namesakes(person)) {
-      Map<String, Value> held = dates(known.member(), target.assessment().facts());
-      dates(person.member(), sent.facts())
-          .forEach(
-              (what, date) -> {
-                String before =
-                    Optional.ofNullable(held.get(what)).map(Value::displayText).orElse("no date");
-                if (!before.equals(date.displayText())) {
-                  differences.add(
-                      "The referral gives %s as the %s for %s. The case has %s. If the referral is right, change the case after you add it."
-                          .formatted(date.displayText(), what, known.name(), before));
-                }
-              });
-    }
-    return differences;
+  /** Returns where the referral disagrees with the case about whoever the person is said to be. */
+  public List<Conflict> conflicts(Person person, FormData data) {
+    boolean warned =
+        !warnings(data).isEmpty()
+            || new WarnedAddresses(Journal.of(target.history()), target.frameworks().meanings())
+                .hasWarnings();
+    return sameAs(person, data)
+        .map(
+            held ->
+                new PersonMerge(
+                        target.framework(),
+                        target.assessment(),
+                        held,
+                        sent,
+                        person.member(),
+                        warned)
+                    .conflicts())
+        .orElse(List.of());
   }
 
-  private static Map<String, Value> dates(FamilyMember member, Facts facts) {
-    Map<String, Value> dates = new LinkedHashMap<>();
-    member.born().ifPresent(date -> dates.put("date of birth", date));
-    member.diedOn().ifPresent(date -> dates.put("date of death", date));
-    Optional.ofNullable(facts.statedBySubject().get(member.id()))
-        .flatMap(own -> own.dateOf(Meaning.INCIDENT_DATE))
-        .ifPresent(date -> dates.put("date of the incident", date));
-    dates
-        .values()
-        .removeIf(
-            date -> !(date.open() instanceof Value.Moment || date.open() instanceof Value.Partly));
-    return dates;
+  public boolean reportsDeath(Person person, FormData data) {
+    return person.member().hasDied()
+        && sameAs(person, data)
+            .filter(
+                held ->
+                    !held.hasDied()
+                        || person
+                            .member()
+                            .diedOn()
+                            .filter(day -> !held.diedOn().equals(Optional.of(day)))
+                            .isPresent())
+            .isPresent();
+  }
+
+  private Optional<FamilyMember> sameAs(Person person, FormData data) {
+    return target
+        .family()
+        .member(data.text(person.id() + "-same"))
+        .filter(held -> data.is(person.id(), PersonChoice.Place.EXISTING.name()));
+  }
+
+  /**
+   * The name includes whom they are said to be, so that an answer is not applied to someone else.
+   */
+  public String control(Person person, Conflict conflict, FormData data) {
+    return String.join("-", person.id(), data.text(person.id() + "-same"), conflict.id());
+  }
+
+  private List<FieldError> conflictErrors(FormData data) {
+    List<FieldError> errors = new ArrayList<>();
+    for (Person person : referred()) {
+      for (Conflict conflict : conflicts(person, data)) {
+        String control = control(person, conflict, data);
+        if (data.text(control).isEmpty()) {
+          errors.add(
+              FieldError.input(
+                  control,
+                  "Select which answer to “"
+                      + conflict.label()
+                      + "” is right for "
+                      + person.name()));
+        }
+      }
+    }
+    return errors;
   }
 
   private static boolean warnsOfUnlisted(FormData data) {

@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -31,14 +30,9 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
     return new SubjectFields(family.framework());
   }
 
-  /** Of the facts about the incident, only dates are asked again. */
   List<Field> fields() {
     return subjectFields().askedBy(List.of(type)).stream()
-        .filter(
-            field ->
-                !SubjectFields.isShared(field)
-                    || field.kind() == FieldKind.DAY
-                    || field.kind() == FieldKind.MOMENT)
+        .filter(SubjectFields::isAskedOfEach)
         .toList();
   }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.document.write.pdf.FrontSection;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
@@ -33,5 +34,39 @@ class CaseFrontSheetTest {
     assertThat(sheet.sections(Map.of()))
         .flatExtracting(FrontSection::lines)
         .anyMatch(line -> line.warning() && line.text().equals("5 March 2026"));
+  }
+
+  @Test
+  void gives_present_safety_only_while_no_later_death_is_recorded() {
+    CasePageFixture fixture =
+        CasePageFixture.rapidReview().referredWith(Map.of("died", new Value.YesNo(false)));
+    assertThat(safety(fixture.with(died(true)))).isEqualTo("Not recorded since the death");
+    assertThat(safety(fixture.with(died(false)))).startsWith("Invented");
+    assertThat(safety(fixture.referredWith(Map.of())))
+        .as("referred after it")
+        .startsWith("Invented");
+  }
+
+  private static ReviewEvent died(boolean died) {
+    return new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(died)));
+  }
+
+  private static String safety(CasePageFixture fixture) {
+    CaseView view = fixture.view();
+    var referral =
+        new PackedPart(
+            "case/3", "case", "", "", "", "", List.of(), Optional.empty(), PackedPart.Use.LINKED);
+    return new CaseFrontSheet(
+            view,
+            view.assessment().reviews().get(0),
+            CasePageFixture.NOW,
+            Optional.empty(),
+            List.of(referral))
+        .sections(Map.of()).stream()
+            .flatMap(section -> section.lines().stream())
+            .filter(line -> line.label().equals("Present safety"))
+            .findFirst()
+            .orElseThrow()
+            .text();
   }
 }

@@ -18,7 +18,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.DeathEntries;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class DeathPagesTest {
   private static final String TWIN = "relative-1";
+  private static final String NOTICE = "national-notification";
 
   static Stream<CasePageFixture> cases() {
     return CasePageFixture.all();
@@ -62,7 +65,7 @@ class DeathPagesTest {
     return CasePageFixture.withStep(partnership, step)
         .referredWith(
             new Facts(alive).with(Map.of("child-name", new Value.Text("Mila Reed"))).values())
-        .with(
+        .onReferral(
             new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))),
             new FamilyEvent.SubjectRecorded(TWIN, alive));
   }
@@ -95,12 +98,7 @@ class DeathPagesTest {
 
     assertThat(view.formatter().of(view.history().get(entry)).sentences())
         .containsExactly(name + " died.");
-    assertThat(
-            String.join(
-                " ",
-                NoticeText.briefing(
-                    view.assessment().reviews().get(0).step("national-notification").orElseThrow(),
-                    view)))
+    assertThat(String.join(" ", NoticeText.briefing(notice(fixture), view)))
         .startsWith(
             "About the death of "
                 + name
@@ -115,6 +113,46 @@ class DeathPagesTest {
         .containsExactly(name);
     assertThat(TestPageRenderer.html(DeathController.withdrawalFlow(view).show()))
         .containsOnlyOnce("(died 12 March 2026)");
+  }
+
+  @Test
+  void a_later_subject_is_owed_their_own_notice_and_shares_no_date() {
+    CasePageFixture fixture =
+        CasePageFixture.rapidReview()
+            .referredWith(
+                Map.of("died", new Value.YesNo(false), "child-name", new Value.Text("Mila Reed")))
+            .with(
+                new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))));
+    StepStatus first = notice(fixture);
+    SubjectForm form =
+        new SubjectForm(
+            fixture.view(), fixture.view().family().member(TWIN).orElseThrow(), FormData.empty());
+    assertThat(TestPageRenderer.html(form.flow().show()))
+        .doesNotContain("panel-notified-on", "value=\"27\"");
+
+    fixture.with(
+        new FamilyEvent.SubjectRecorded(
+            TWIN, ((FamilyCommand.RecordSubject) form.command().orElseThrow()).facts()));
+    assertThat(fixture.view().tasks())
+        .filteredOn(shown -> shown.task().step().equals(NOTICE))
+        .singleElement()
+        .matches(shown -> !shown.task().isOverdue(CasePageFixture.NOW));
+    fixture.reported(
+        new ProgressEvent.StepDone(
+            "review-1", NOTICE, Optional.empty(), Optional.empty(), Map.of()));
+    assertThat(
+            notice(fixture)
+                .occurrences()
+                .flatMap(given -> SubjectView.about(given, fixture.view()).stream()))
+        .containsExactly("About Mila Reed.", "About Jonah Reed.");
+
+    fixture.with(new FamilyEvent.SubjectWithdrawn(TWIN));
+    assertThat(notice(fixture).firstOccurrence().met()).isEqualTo(first.met());
+    assertThat(notice(fixture).firstDue()).isEqualTo(first.due());
+  }
+
+  private static StepStatus notice(CasePageFixture fixture) {
+    return fixture.view().assessment().reviews().get(0).step(NOTICE).orElseThrow();
   }
 
   @Test
