@@ -25,7 +25,7 @@ import org.candour.engine.progress.StatutoryClock;
 
 /**
  * Drafts a letter for its sender to edit. Anyone might open it, so it gives only the first names of
- * the recipient's own relatives, and nothing about what happened.
+ * the recipient's own relatives, and nothing about what happened except that they died.
  */
 record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead) {
   private static final String MARKING = "PRIVATE AND CONFIDENTIAL";
@@ -92,7 +92,65 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
   }
 
   private List<String> toFamily(ContactLetter letter) {
+    FamilyMember recipient = member().orElseThrow();
+    boolean child = recipient.isChildOn(view.today()).orElse(false);
     String review = "our review of how services worked with " + subjects();
+    List<String> paragraphs =
+        new ArrayList<>(child ? toChild(letter, review) : toAdult(letter, review));
+    List<String> died =
+        new Relatives(view.caseView().family())
+            .subjectsOf(recipient).stream()
+                .filter(FamilyMember::hasDied)
+                .map(subject -> subject.firstName().orElse("your relative"))
+                .distinct()
+                .toList();
+    if (!died.isEmpty()) {
+      paragraphs.add(
+          0,
+          child
+              ? "I am very sorry that "
+                  + Sentence.and(died)
+                  + " died. You might like to read this letter with an adult you trust."
+              : "I am very sorry about the death of "
+                  + Sentence.and(died)
+                  + ". Please accept my sincere condolences.");
+    }
+    return paragraphs;
+  }
+
+  private List<String> toChild(ContactLetter letter, String review) {
+    String support =
+        "You can bring an adult you trust"
+            + (to.detail(ContactFields.ADVOCATE).isPresent() ? ", such as your advocate." : ".");
+    return switch (letter) {
+      case INVITATION ->
+          List.of(
+              "I am writing to tell you about "
+                  + review
+                  + ". A review helps the adults whose job is to keep people safe to do it better. It is not about blame.",
+              "We would like to hear what you think. You could talk to us, or write or draw something. You do not have to, and you can change your mind at any time.",
+              support);
+      case DELAY ->
+          List.of(
+              "We need more time for " + review + ", because " + delayReason() + ".",
+              "We hope to finish by " + expectedFinish() + ". We will tell you if that changes.");
+      case REPORT ->
+          List.of(
+              "We have written down what we learnt in " + review + ".",
+              "If you would like, we can go through it with you and answer your questions.",
+              support);
+      case PUBLICATION ->
+          List.of(
+              "From "
+                  + publicationDate()
+                  + ", anyone will be able to read what we learnt in "
+                  + review
+                  + ".",
+              "It might be in the news. If that worries you, please tell us or an adult you trust.");
+    };
+  }
+
+  private List<String> toAdult(ContactLetter letter, String review) {
     String support =
         to.detail(ContactFields.ADVOCATE).isPresent()
             ? "Your advocate is welcome to join you."
@@ -121,11 +179,7 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
               support);
       case PUBLICATION ->
           List.of(
-              "We plan to publish the findings of "
-                  + review
-                  + " on "
-                  + publicationDay().map(LondonTime::format).orElse("[date]")
-                  + ".",
+              "We plan to publish the findings of " + review + " on " + publicationDate() + ".",
               "Publication can attract interest from the media. Please tell us as soon as you can if this date is difficult for you, or if you would like support.");
     };
   }
@@ -168,6 +222,10 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
       case REVIEWER -> "we are waiting for a reviewer to be available";
       case OTHER -> "some of the work needs more time";
     };
+  }
+
+  private String publicationDate() {
+    return publicationDay().map(LondonTime::format).orElse("[date]");
   }
 
   private Optional<LocalDate> publicationDay() {

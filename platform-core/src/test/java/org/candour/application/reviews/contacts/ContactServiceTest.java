@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
@@ -29,6 +30,7 @@ import org.candour.document.write.pdf.Letterhead;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
@@ -123,6 +125,47 @@ class ContactServiceTest {
                     .addressBlock()
                     .get(0))
         .containsExactly("Ann Reed\n1 Oast Lane\nAshmere", "[name]");
+  }
+
+  @Test
+  void every_letter_offers_condolence_once_in_words_for_its_reader(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    scenario.execute(
+        new FamilyCommand.ChangeFamilyMember(
+            "relative-1", Families.details("relationship=mother")));
+    scenario.execute(
+        new FamilyCommand.AddRelative(
+            Families.details(
+                "relationship=sister;born=" + (LondonTime.dayOf(TestStore.NOW).getYear() - 14))));
+    assertThat(letters(scenario, "relative-1"))
+        .hasSize(4)
+        .noneMatch(text -> text.contains("very sorry"));
+
+    scenario.execute(new FamilyCommand.RecordDeath("subject", Optional.empty(), Optional.empty()));
+
+    assertThat(letters(scenario, "relative-1"))
+        .allSatisfy(
+            text -> assertThat(text).containsOnlyOnce("very sorry").contains("condolences"));
+    assertThat(letters(scenario, "relative-2"))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .containsOnlyOnce("very sorry")
+                    .contains("adult you trust")
+                    .doesNotContain("condolences", "inquest"));
+  }
+
+  private static List<String> letters(Scenario scenario, String member) {
+    ContactsView view =
+        scenario.casework().contacts().view(scenario.unit(), scenario.reference()).orElseThrow();
+    var builder =
+        new ContactLetterBuilder(
+            view,
+            view.contacts().person(member).orElseThrow(),
+            new Letterhead("Ashmere", List.of(), Optional.empty()));
+    return Stream.of(ContactLetter.values())
+        .map(letter -> builder.build(letter).toString())
+        .toList();
   }
 
   @Test
