@@ -85,7 +85,7 @@ facts:
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
   incident-at: { name: Date and time of the incident, takes: date and time, means: date of the incident, event: the incident happened, personal: no }
   address: { name: Address, takes: short text, means: address of the subject }
-  current-location: { name: Current location of the child, takes: short text, means: something else about the subject }
+  current-location: { name: Location of the child at the time of referral, takes: short text, means: something else about the subject }
   place: { name: Where it happened, one of: { our-area: In Stockport, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, means: something else, personal: no }
   normally-resident: { name: Normally lives in Stockport, takes: yes or no, means: something else about the subject, personal: no }
   ofsted-told: { name: Ofsted has been notified, takes: yes or no, means: something else, personal: no }

@@ -24,6 +24,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.validation.FactsAnswered;
 
 /** Invents facts and answers from what the framework says of each field. */
 record Answers(Dice dice, LocalDate today) {
@@ -49,7 +50,15 @@ record Answers(Dice dice, LocalDate today) {
         type.referral().facts().stream().sorted().map(framework.facts()::get).toList();
     return Stream.generate(() -> draw(fields, births))
         .limit(DRAWS)
-        .filter(facts -> type.onlyWhen().map(when -> holds(when, new Facts(facts))).orElse(true))
+        .filter(
+            facts ->
+                type.onlyWhen()
+                    .map(
+                        when ->
+                            holds(
+                                when,
+                                new Facts(facts).with(FactsAnswered.byReferral(type, framework))))
+                    .orElse(true))
         .max(
             Comparator.comparingLong(
                 facts ->
