@@ -90,7 +90,7 @@ class CaseEntryDescriptionsTest {
       """
       1 Case opened
       2 Case details updated
-      3 Referred: Rapid review | By Northshire Police.
+      3 Another review opened: Rapid review | Referring agency: Northshire Police.
       4 Agencies added to the review | Northshire Council, Northshire Police.
       5 Return what you hold | Northshire Police: nothing held.
       6 Meeting booked: What happens next | Review Panel, 1 April 2026.

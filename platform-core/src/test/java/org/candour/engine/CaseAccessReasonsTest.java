@@ -432,7 +432,8 @@ class CaseAccessReasonsTest {
               summary.versions(),
               summary.types(),
               Set.of(PeopleFixtures.INSPECTOR),
-              person -> false);
+              person -> false,
+              Map.of());
       BodyFile bodyFile = sessions.bodyFile();
       BodyFile knowing =
           new BodyFile(

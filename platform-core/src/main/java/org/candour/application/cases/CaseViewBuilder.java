@@ -120,6 +120,12 @@ public record CaseViewBuilder(RequestContext request) {
 
   private static boolean isSeen(CaseView.MeetingLink link, VisibleCase visible) {
     return !visible.limited().contains(link.review())
+        && (link.concluded()
+            || visible
+                .assessment()
+                .review(link.review())
+                .filter(ReviewStatus::isSetAside)
+                .isEmpty())
         && visible.hiddenSteps().stream()
             .noneMatch(u -> u.review().equals(link.review()) && u.step().id().equals(link.step()));
   }

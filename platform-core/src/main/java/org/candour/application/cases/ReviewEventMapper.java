@@ -113,11 +113,7 @@ public record ReviewEventMapper(
                       new CorrectionEvent.Corrected(
                           facts.sequence(),
                           CorrectionEvent.Corrected.WITHDRAWN,
-                          Map.of(
-                              CorrectionEvent.Corrected.WITHDRAWN,
-                              new Value.YesNo(true),
-                              "reason",
-                              reason))));
+                          Map.of(CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))));
     }
     return events;
   }

@@ -27,6 +27,9 @@ public sealed interface ReviewEvent extends JournalEvent {
   @Stored("review-opened")
   record ReviewOpened(String review, String type, String agency, Map<String, Value> answers)
       implements ReviewEvent {
+    /** The id of the review that begins a case. */
+    public static final String FIRST = "review-1";
+
     /** The answer key for the reference that a review had before it was added to the service. */
     public static final String OWN_REFERENCE = "earlier-own-reference";
 

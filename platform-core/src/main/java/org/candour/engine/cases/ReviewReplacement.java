@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewSetAside;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -33,14 +34,20 @@ public final class ReviewReplacement {
   public static boolean givesWay(ReviewStatus earlier, ReviewType next, Facts facts) {
     return canReplace(earlier, next, facts)
         && earlier.type().excludes(facts)
-        && !ReviewOutcome.mainDecisions(next).isEmpty();
+        && canLeadToStatutoryReview(next);
+  }
+
+  private static boolean canLeadToStatutoryReview(ReviewType type) {
+    return ReviewOutcome.mainDecisions(type).stream()
+        .flatMap(decision -> decision.options().stream())
+        .anyMatch(DecisionOption::isStatutory);
   }
 
   /** A review that the law requires cannot be exchanged for a lesser one. */
   private static boolean isStillOwed(ReviewStatus earlier, ReviewType next, Facts facts) {
     return earlier.type().concept().equals(ReviewConcepts.ALWAYS_HELD)
         && !next.concept().equals(ReviewConcepts.ALWAYS_HELD)
-        && !earlier.type().excludes(facts);
+        && !(earlier.type().excludes(facts) && canLeadToStatutoryReview(next));
   }
 
   static void validate(ReviewSetAside event, CaseContext context, ValidationResult result) {

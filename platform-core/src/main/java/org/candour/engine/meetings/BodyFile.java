@@ -1,5 +1,6 @@
 package org.candour.engine.meetings;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,13 +61,15 @@ public record BodyFile(
    * @param types the review types by review id; a missing review's type is unknown
    * @param excluded the people with a conflict of interest, who stand aside from the case's items
    * @param mustDeclare whether a person has yet to make the case's declarations
+   * @param setAside when each review that was replaced or opened by mistake ended
    */
   public record CaseSummary(
       Facts facts,
       Map<String, Integer> versions,
       Map<String, String> types,
       Set<PersonId> excluded,
-      Predicate<PersonId> mustDeclare) {
+      Predicate<PersonId> mustDeclare,
+      Map<String, Instant> setAside) {
     public CaseSummary {
       versions = Map.copyOf(versions);
       types = Map.copyOf(types);
@@ -75,7 +78,7 @@ public record BodyFile(
 
     /** Creates a summary with no conflicts of interest. */
     public CaseSummary(Facts facts, Map<String, Integer> versions, Map<String, String> types) {
-      this(facts, versions, types, Set.of(), person -> false);
+      this(facts, versions, types, Set.of(), person -> false, Map.of());
     }
 
     /** Creates a summary without review types. */

@@ -26,6 +26,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.decisions.ChairRules;
 import org.candour.engine.decisions.QuorumRules;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -95,11 +96,19 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         framework.register(), body, bodyFile.appointments(), called.startsAt().day());
   }
 
+  /** A review that ends before the meeting's day is over leaves the agenda, unless it was heard. */
   private List<ItemListed> listed(MeetingCalled called) {
     return bodyFile
         .journal()
         .active(ItemListed.class)
-        .filter(i -> i.meeting().equals(called.meeting()))
+        .filter(item -> item.meeting().equals(called.meeting()))
+        .filter(
+            item -> {
+              Instant ended = summary(item).setAside().get(item.review());
+              return ended == null
+                  || LondonTime.dayOf(ended).isAfter(called.startsAt().day())
+                  || concluded(item).isPresent();
+            })
         .toList();
   }
 

@@ -120,7 +120,15 @@ public record CaseReferral(
 
   /** Returns the name by which documents cite it. */
   public String title() {
-    return "Referral from " + from();
+    return laterReview().map(name -> "Opening of “" + name + "”").orElse("Referral from " + from());
+  }
+
+  /** Names the review that it opened in an existing case. Its agency may not have written it. */
+  public Optional<String> laterReview() {
+    return framework
+        .pathway(type)
+        .map(ReviewType::name)
+        .filter(name -> openedReview() && !review.equals(ReviewEvent.ReviewOpened.FIRST));
   }
 
   public Map<String, Value> facts() {

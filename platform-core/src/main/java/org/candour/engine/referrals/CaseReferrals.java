@@ -109,9 +109,9 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
                     .map(
                         referral ->
                             question.optional(
-                                "The referral from "
-                                    + referral.from()
-                                    + " has answered this. Add only what is new."))
+                                "Already answered in: "
+                                    + referral.title()
+                                    + ". Add only what is new."))
                     .orElse(question))
         .toList();
   }

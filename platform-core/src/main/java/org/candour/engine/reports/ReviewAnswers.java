@@ -148,6 +148,7 @@ public record ReviewAnswers(
   private Stream<ReviewAnswer> ofReferral(CaseReferral referral) {
     boolean alone =
         referral.openedReview() && referrals.stream().filter(other -> !other.isNote()).count() == 1;
+    String title = wholeCase ? referral.title() : "Referral from " + referral.from();
     ReviewAnswer.Origin origin =
         referral.isNote() ? ReviewAnswer.Origin.REFERRAL_NOTE : ReviewAnswer.Origin.REFERRAL;
     return referral.quotable(review.type()).stream()
@@ -157,7 +158,7 @@ public record ReviewAnswers(
                     answer.field(),
                     answer.value(),
                     origin,
-                    alone ? "Referral" : referral.title(),
+                    alone ? "Referral" : title,
                     referral.sequenceOf(answer.field())))
         .filter(answer -> !answer.text().isEmpty());
   }

@@ -16,7 +16,7 @@ import org.candour.engine.assessment.ReviewStatus;
 record ReviewEntryFormatter(CaseNames names) {
   EntryText text(ReviewEvent event) {
     if (event instanceof CaseOpened) {
-      return EntryText.of(isMatter("review-1") ? "Reference allocated" : "Case opened");
+      return EntryText.of(isMatter(ReviewOpened.FIRST) ? "Reference allocated" : "Case opened");
     }
     if (event instanceof FactsRecorded) {
       return FamilyEntryFormatter.ofFacts(event, names.assessment().facts());
@@ -53,11 +53,14 @@ record ReviewEntryFormatter(CaseNames names) {
     if (isMatter(reviewOpened.review())) {
       return EntryText.of("Opened: " + type(reviewOpened));
     }
-    return EntryText.of(
-        "Referred: " + type(reviewOpened),
+    String agency =
         reviewOpened.agency().isEmpty()
-            ? "By " + Sentence.uncapitalise(Referrer.UNLISTED) + "."
-            : "By " + FrameworkNames.agency(names.framework(), reviewOpened.agency()) + ".");
+            ? Sentence.uncapitalise(Referrer.UNLISTED)
+            : FrameworkNames.agency(names.framework(), reviewOpened.agency());
+    return reviewOpened.review().equals(ReviewOpened.FIRST)
+        ? EntryText.of("Referred: " + type(reviewOpened), "By " + agency + ".")
+        : EntryText.of(
+            "Another review opened: " + type(reviewOpened), "Referring agency: " + agency + ".");
   }
 
   /** Returns the name of the review type that was referred, whether or not it began. */

@@ -10,6 +10,7 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.FactUse;
 import org.candour.domain.framework.Framework;
+import org.candour.engine.validation.FactsAnswered;
 
 /** Reports a fact that a test, condition or time limit depends on but that no form asks for. */
 final class UnaskedFactCheck implements SemanticChecks.Check {
@@ -31,6 +32,12 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
         .forEach(
             review -> {
               Set<String> here = FactUse.factsAsked(review);
+              // A fact that a referral states is known to be false until that referral is made.
+              framework
+                  .reviews()
+                  .values()
+                  .forEach(
+                      other -> here.addAll(FactsAnswered.byReferral(other, framework).keySet()));
               FactUse.factsRead(review)
                   .filter(fact -> !here.contains(fact))
                   .forEach(fact -> never.putIfAbsent(fact, "“" + review.name() + "”"));

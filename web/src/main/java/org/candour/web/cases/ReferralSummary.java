@@ -37,7 +37,7 @@ public record ReferralSummary(
       CaseReferral referral, Optional<Incident.Account> account, String base) {
     SentReferral sent = SentReferral.of(referral);
     return new ReferralSummary(
-        referral.from(),
+        referral.laterReview().isPresent() ? referral.title() : referral.from(),
         LondonTime.format(referral.received().day()),
         account
             .map(given -> shorten(given.text()))

@@ -59,7 +59,7 @@ class CasePageHintsTest {
             "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
 
     assertTrue(page("manager").contains("This review ended on"));
-    assertTrue(page("manager").contains("with “Nothing more” (What is done)."));
+    assertTrue(page("manager").contains("with the outcome “Nothing more” (What is done)."));
   }
 
   @Test

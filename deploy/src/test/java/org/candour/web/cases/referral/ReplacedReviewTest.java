@@ -3,6 +3,7 @@ package org.candour.web.cases.referral;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.publication.PublishingCase.done;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,10 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -23,10 +26,12 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
 import org.candour.deploy.demo.DemoFixture;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.summary.CaseSummariser;
@@ -44,6 +49,7 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A referral that turns out to need a rapid review")
 class ReplacedReviewTest {
+  private static final String GROUP = "practice-review-group";
   private static final String WARNING = "He must not learn where she is.";
   private static final TenantUser MANAGER = user("diane-whitlock");
   private static final TenantUser MEMBER = user("samuel-osei");
@@ -76,9 +82,22 @@ class ReplacedReviewTest {
 
   @Test
   void becomes_one_without_retyping_and_resumes_if_that_was_a_mistake() {
+    String meeting =
+        done(demo.casework
+                .meetings()
+                .call(
+                    MANAGER,
+                    new NewMeetingCommand.CallMeeting(
+                        GROUP,
+                        new AtInstant(DemoFixture.START.plus(Duration.ofDays(7))),
+                        MeetingMode.IN_ROOM),
+                    List.of(new AgendaCommand.ListItem(reference, "review-1", "decision")),
+                    CommandOptions.now()))
+            .status()
+            .meeting();
     assertThat(journey().begin().getLocation().getPath()).endsWith("/happened");
     assertThat(page("happened"))
-        .contains("The referral from Kent Police has answered this")
+        .contains("Already answered in: Referral from Kent Police.")
         .doesNotContain("fact-panel-notified\"");
     openRapidReview(FormData.empty().with("replaces-review-1", "yes"));
 
@@ -88,6 +107,9 @@ class ReplacedReviewTest {
     assertThat(view(MANAGER).assessment().facts().of("panel-notified").open())
         .isEqualTo(new Value.YesNo(true));
     assertThat(counted()).containsExactly("rapid-review");
+    assertThat(
+            demo.casework.meetings().view(MANAGER, GROUP, meeting).orElseThrow().status().items())
+        .isEmpty();
 
     Set<String> declarations =
         view(MEMBER).toDeclare().stream()
@@ -102,8 +124,8 @@ class ReplacedReviewTest {
                 new AccessCommand.Declare(MEMBER.person(), declarations),
                 CommandOptions.now()));
     assertThat(view(MEMBER).referrals().all())
-        .extracting(CaseReferral::from)
-        .containsExactly("Kent Police", "Kent County Council");
+        .extracting(CaseReferral::title)
+        .containsExactly("Referral from Kent Police", "Opening of “Rapid Review”");
     assertThat(view(MEMBER).referrals().all().get(0).answers().toString()).contains(WARNING);
     assertThat(
             demo.casework
@@ -120,11 +142,15 @@ class ReplacedReviewTest {
     done(execute(new ReviewCommand.SetAsideReview("review-2", Optional.empty(), "Wrong case.")));
 
     assertThat(counted()).containsExactly("practice-review");
+    assertThat(
+            demo.casework.meetings().view(MANAGER, GROUP, meeting).orElseThrow().status().items())
+        .hasSize(1);
     assertThat(view(MANAGER).tasks())
         .isNotEmpty()
         .noneMatch(shown -> shown.task().review().equals("review-2"));
     assertThat(view(MANAGER).assessment().facts().of("panel-notified").open())
         .isEqualTo(new Value.YesNo(false));
+    assertThat(view(MANAGER).assessment().facts().recordedValue("abuse")).isEmpty();
     assertThat(view(MANAGER).referrals().all()).hasSize(1);
   }
 
@@ -161,7 +187,8 @@ class ReplacedReviewTest {
             "happened",
             FormData.empty()
                 .with("answer-national-reference", "NP-1")
-                .with("answer-initial-assessment", "The move."));
+                .with("answer-initial-assessment", "The move.")
+                .with("fact-abuse", "known"));
     assertThat(page("check"))
         .containsPattern("<input[^>]* value=\"yes\"[^>]* checked")
         .contains("What happens to “Practice Review Group”?");

@@ -59,7 +59,9 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
                     .flatMap(task -> task.dueBefore().stream()))
             .min(Comparator.naturalOrder())
             .orElse(NO_DUE_DATE),
-        fit(progress.currentStage().map(ReviewStage::name).orElse("")),
+        review.isSetAside()
+            ? "Ended early"
+            : fit(progress.currentStage().map(ReviewStage::name).orElse("")),
         progress.outcome().map(ReviewOutcome::option).orElse(""),
         fit(progress.outcome().map(ReviewOutcome::label).orElse("")),
         returns.map(step -> step.agencies().size()).orElse(0),

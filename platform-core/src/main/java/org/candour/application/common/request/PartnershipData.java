@@ -38,6 +38,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.Directory;
@@ -340,7 +341,12 @@ public final class PartnershipData {
         assessment.reviews().stream()
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
         Engine.access(file.caseFile()).excluded().keySet(),
-        person -> Engine.mustDeclare(file.caseFile(), assessment, person));
+        person -> Engine.mustDeclare(file.caseFile(), assessment, person),
+        assessment.reviews().stream()
+            .filter(ReviewStatus::isSetAside)
+            .collect(
+                Collectors.toMap(
+                    ReviewStatus::review, r -> r.closed().orElseThrow().when().start())));
   }
 
   /** Returns the people who have an email address. */

@@ -49,11 +49,11 @@ public record ReviewProgressRow(
 
   /** Returns the stage as a list shows it. */
   public String stageLabel() {
-    if (phase == Phase.COMPLETED) {
-      return "Completed";
-    }
     if (!stage.isEmpty()) {
       return stage;
+    }
+    if (phase == Phase.COMPLETED) {
+      return "Completed";
     }
     return outcome.isEmpty() ? "In progress" : "Decided";
   }

@@ -26,6 +26,7 @@ import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
@@ -255,7 +256,10 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
 
   private String title(PaperSource source) {
     if (source.referral().isPresent()) {
-      return "The referral from " + source.referral().get().from();
+      CaseReferral referral = source.referral().get();
+      return referral.laterReview().isPresent()
+          ? referral.title()
+          : "The referral from " + referral.from();
     }
     String name = source.stepName();
     Optional<String> agency = source.agency().map(snapshot::agency);

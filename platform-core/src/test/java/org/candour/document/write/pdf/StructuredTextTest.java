@@ -121,6 +121,7 @@ class StructuredTextTest {
   }
 
   private static DocumentText.TableCell cell(String text) {
-    return new DocumentText.TableCell(List.of(new DocumentText.Paragraph(text)), "", false);
+    return new DocumentText.TableCell(
+        List.of(new DocumentText.Paragraph(text, "", List.of())), "", false);
   }
 }

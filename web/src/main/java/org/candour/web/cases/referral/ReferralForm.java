@@ -224,7 +224,18 @@ record ReferralForm(
   }
 
   Question factQuestion(Field field, List<FieldError> errors) {
-    Field fact = into.map(view -> new SubjectStorage(view).labelled(field)).orElse(field);
+    Field labelled = into.map(view -> new SubjectStorage(view).labelled(field)).orElse(field);
+    Field fact =
+        knownFacts()
+            .recordedValue(field.id())
+            .filter(known -> !(known.open() instanceof Value.NotKnown))
+            .map(
+                known ->
+                    labelled.withHint(
+                        "The case says “"
+                            + field.displayText(known)
+                            + "”, which rules out this type of review. Your answer will change the case."))
+            .orElse(labelled);
     String name = FormAnswers.FACT + fact.id();
     if (decidesEligibility(fact)) {
       return Question.of(name, fact, Optional.empty(), false, formData, errors).asRequired();

@@ -78,10 +78,11 @@ public class AgencyRequestController extends AbstractController {
         .show(
             TermsOfReview.addTo(
                 AgencyRequestForm.withContacts(
-                    organisationService
-                        .view(user())
-                        .orElseThrow(NotFoundException::new)
-                        .proposedContacts(view)),
+                        organisationService
+                            .view(user())
+                            .orElseThrow(NotFoundException::new)
+                            .proposedContacts(view))
+                    .with(AgencyRequestForm.AGENCIES, target.inherited(view)),
                 view,
                 target));
   }

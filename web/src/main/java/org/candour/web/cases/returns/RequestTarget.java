@@ -19,8 +19,10 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SetAsideReviews;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.validation.Journal;
 
 /**
  * The step that the request form is about.
@@ -66,6 +68,20 @@ record RequestTarget(
 
   Set<String> asked() {
     return step.map(StepStatus::agencies).orElse(Set.of());
+  }
+
+  /** Returns the agencies of any review that this one replaced, until it has asked its own. */
+  List<String> inherited(CaseView view) {
+    SetAsideReviews setAside = SetAsideReviews.in(Journal.of(view.history()));
+    return view.assessment().reviews().stream()
+        .filter(
+            other ->
+                asked().isEmpty()
+                    && other.isSetAside()
+                    && setAside.carriedOnBy(other.review()).equals(review.review()))
+        .flatMap(other -> other.namedOn().keySet().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns a modifiable set of the agencies that were asked and have not answered. */
