@@ -27,7 +27,8 @@ public final class ReferralEvents {
       events.add(new ReviewEvent.FactsRecorded(refer.facts()));
     }
     events.add(
-        new ReviewEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
+        new ReviewEvent.ReviewOpened(
+            ReviewEvent.ReviewOpened.FIRST, refer.type(), refer.agency(), refer.answers()));
     refer.family().map(ReferralEvents::eventsFor).ifPresent(events::addAll);
     return events;
   }
