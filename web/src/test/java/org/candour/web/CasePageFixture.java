@@ -59,6 +59,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
@@ -362,10 +363,14 @@ public final class CasePageFixture {
 
   /** Records these events as having happened elsewhere, as the business unit reports them. */
   public CasePageFixture reported(JournalEvent... events) {
+    return reportedOn(new AtInstant(NOW), events);
+  }
+
+  public CasePageFixture reportedOn(EventTime when, JournalEvent... events) {
     Proposal report =
         new Proposal(
             List.of(events),
-            new AtInstant(NOW),
+            when,
             NOW,
             new Actor(TEAM, "Business unit"),
             EntryBasis.REPORT,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
@@ -20,6 +21,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -30,7 +32,12 @@ public final class DeathHistory {
    *
    * @param before their facts until it was recorded
    */
-  record LaterDeath(String subject, long sequence, EventTime known, Facts before) {}
+  record LaterDeath(String subject, long sequence, EventTime known, Facts before) {
+    /** Whether a notice is dated before this death was known, whichever was recorded first. */
+    boolean follows(KnownEntry notice) {
+      return known.day().isAfter(notice.happened().day());
+    }
+  }
 
   private final CaseJournalIndex index;
   private final List<LaterDeath> deaths = new ArrayList<>();
@@ -100,10 +107,52 @@ public final class DeathHistory {
         .filter(subject -> hadDied(subject, Long.MAX_VALUE))
         .anyMatch(
             subject ->
-                !hadDied(subject, index.after(entry))
+                (!hadDied(subject, index.after(entry)) && !hadAlreadyDied(subject, entry, given))
                     || laterDeath(subject, Long.MAX_VALUE)
                         .filter(death -> death.known().start().isAfter(given.last()))
                         .isPresent());
+  }
+
+  /** Someone can join a case, or have their death recorded, long after they died. */
+  private boolean hadAlreadyDied(String subject, KnownEntry entry, EventTime given) {
+    Optional<Value> diedOn =
+        Optional.ofNullable(subjectsBefore(Long.MAX_VALUE).get(subject))
+            .flatMap(own -> own.dateOf(Meaning.SUBJECT_DEATH));
+    return laterDeath(subject, Long.MAX_VALUE).isEmpty()
+        && (index
+                .familyBefore(index.after(entry))
+                .member(subject)
+                .filter(FamilyMember::hasDied)
+                .isPresent()
+            || diedOn
+                .flatMap(Value::knownDay)
+                .filter(day -> day.last().isBefore(given.day()))
+                .isPresent());
+  }
+
+  /**
+   * Returns the dates of a subject that are later than a notice, if they joined the case after its
+   * referral. Those that were given for a later death are left out.
+   */
+  Set<String> datesAfter(KnownEntry notice, String subject) {
+    if (index.subjectSince(subject) == 1
+        || index.reviews().stream()
+            .limit(1)
+            .allMatch(first -> index.subjectSince(subject) <= index.after(first.opening()))) {
+      return Set.of();
+    }
+    Facts own =
+        laterDeath(subject, Long.MAX_VALUE)
+            .map(LaterDeath::before)
+            .orElseGet(() -> subjectsBefore(Long.MAX_VALUE).getOrDefault(subject, Facts.none()));
+    return own.values().keySet().stream()
+        .filter(
+            id ->
+                own.of(id)
+                    .moment()
+                    .filter(when -> when.day().isAfter(notice.happened().day()))
+                    .isPresent())
+        .collect(Collectors.toSet());
   }
 
   private boolean saysWhetherDied(KnownEntry entry) {

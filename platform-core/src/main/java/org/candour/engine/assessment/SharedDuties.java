@@ -2,6 +2,7 @@ package org.candour.engine.assessment;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
@@ -58,9 +59,16 @@ record SharedDuties(CaseJournalIndex index, FrameworkHistory frameworks) {
     return entry.event() instanceof ProgressEvent.StepDone;
   }
 
-  private record Covered(String subject, boolean died, Optional<DeathHistory.LaterDeath> death) {}
+  private record Covered(
+      String subject,
+      boolean died,
+      Optional<DeathHistory.LaterDeath> death,
+      Set<String> laterDates) {}
 
-  /** Returns the subjects when a notice was recorded, and whether each had died. */
+  /**
+   * Returns the subjects when a notice was recorded, whether each had died, and what came after its
+   * date.
+   */
   private List<Covered> coverage(KnownEntry notice) {
     DeathHistory deaths = index.deaths();
     long after = notice.sequence() + 1;
@@ -68,7 +76,14 @@ record SharedDuties(CaseJournalIndex index, FrameworkHistory frameworks) {
         .map(
             subject ->
                 new Covered(
-                    subject, deaths.hadDied(subject, after), deaths.laterDeath(subject, after)))
+                    subject,
+                    deaths.hadDied(subject, after)
+                        && deaths
+                            .laterDeath(subject, after)
+                            .filter(death -> death.follows(notice))
+                            .isEmpty(),
+                    deaths.laterDeath(subject, after).filter(death -> !death.follows(notice)),
+                    deaths.datesAfter(notice, subject)))
         .toList();
   }
 }

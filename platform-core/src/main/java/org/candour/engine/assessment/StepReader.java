@@ -121,6 +121,9 @@ public final class StepReader {
   /** Also reopens a notice for a subject whom it did not cover. No other step waits for that. */
   private StepStatus withDeadlines(StepStatus status) {
     Step step = status.step();
+    if (step.sameAs().isPresent()) {
+      return subjects.withEarlierNotices(status.withDeadlines(dueOf(status)));
+    }
     if (status.state() == State.NOT_ASKED || step.isReplaced() || !subjects.distinguishes(step)) {
       return status.withDeadlines(dueOf(status));
     }

@@ -25,10 +25,12 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.DeathHistory.LaterDeath;
 import org.candour.engine.validation.KnownEntry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Works out whom a conditional duty is about. A notice covers those who met its condition when it
- * was recorded, so it is owed again for anyone who meets it later, or who then dies.
+ * was recorded, and only what was known by its own date. It is owed again for anyone who meets the
+ * condition later, or who then dies.
  */
 record SubjectDuties(
     CaseJournalIndex index,
@@ -92,6 +94,20 @@ record SubjectDuties(
     return dated.get(dated.size() - 1);
   }
 
+  /** Adds each earlier time that a duty was done, where it is the same as one of the case. */
+  StepStatus withEarlierNotices(StepStatus status) {
+    List<StepStatus> earlier =
+        records(status.step()).stream()
+            .filter(
+                notice ->
+                    status.sequence().filter(latest -> notice.sequence() < latest).isPresent())
+            .map(notice -> given(status, notice))
+            .toList();
+    return status.with(
+        new StepStatus.Schedule(
+            status.due(), status.planned(), List.of(), Map.of(), earlier, Optional.empty()));
+  }
+
   private List<Round> rounds(StepStatus status, boolean canReopen) {
     Step step = status.step();
     List<KnownEntry> records = records(step);
@@ -104,16 +120,20 @@ record SubjectDuties(
     }
     List<Round> rounds = new ArrayList<>();
     KnownEntry earliest = records.get(0);
-    rounds.add(
+    Round first =
         first(
             given(status, earliest),
-            isAlwaysOwed(step) ? index.after(earliest) : earliest.sequence() + 1));
+            isAlwaysOwed(step) ? index.after(earliest) : earliest.sequence() + 1);
+    rounds.add(asGiven(first, earliest, List.of()));
     for (int number = 1; number < records.size(); number++) {
       KnownEntry notice = records.get(number);
-      next(given(status, notice), records.get(number - 1), notice.sequence() + 1)
+      List<KnownEntry> earlier = records.subList(0, number);
+      next(given(status, notice), earlier, notice.sequence() + 1)
+          .map(round -> asGiven(round, notice, earlier))
+          .filter(round -> !round.subjects().isEmpty())
           .ifPresent(rounds::add);
     }
-    next(StepStatus.withoutDetails(step, StepStatus.State.OPEN, List.of()), last, NOW).stream()
+    next(StepStatus.withoutDetails(step, StepStatus.State.OPEN, List.of()), records, NOW).stream()
         .flatMap(owed -> settledByFacts(owed, status, last).stream())
         .filter(round -> canReopen || round.status().isDone())
         .forEach(rounds::add);
@@ -124,6 +144,36 @@ record SubjectDuties(
     return latest.sequence().equals(Optional.of(notice.sequence()))
         ? latest
         : StepStatus.met(latest.step(), notice, "done", "Done");
+  }
+
+  /** Leaves out of a round whatever came after the date of its notice. */
+  private Round asGiven(Round owed, KnownEntry notice, List<KnownEntry> earlier) {
+    Step step = owed.status().step();
+    Map<String, LaterDeath> deaths = new HashMap<>(owed.deaths());
+    List<String> subjects = new ArrayList<>(owed.subjects());
+    subjects.removeIf(subject -> isHarmedAfter(notice, step, subject));
+    for (LaterDeath death : owed.deaths().values()) {
+      String subject = death.subject();
+      if (death.follows(notice)) {
+        deaths.remove(subject);
+        Facts alive = restored(factsOf(subject, notice.sequence() + 1), death, Set.of());
+        if (answer(step, alive) != Answer.YES
+            || earlier.stream().anyMatch(other -> covers(other, step, subject, death.sequence()))) {
+          subjects.remove(subject);
+        }
+      }
+    }
+    deaths.keySet().retainAll(subjects);
+    return new Round(owed.status(), subjects, deaths);
+  }
+
+  /** Whether what happened to a subject, or knowledge of it, is later than a notice. */
+  private boolean isHarmedAfter(KnownEntry notice, Step step, String subject) {
+    return index.deaths().datesAfter(notice, subject).stream()
+        .anyMatch(
+            date ->
+                datesCountedFrom(step).contains(date)
+                    || index.facts().meanings().of(date) == Meaning.INCIDENT_DATE);
   }
 
   /** A death raises the first notice only if it would not have been owed otherwise. */
@@ -138,12 +188,14 @@ record SubjectDuties(
                 != Answer.YES);
   }
 
-  /** Returns the round for those whom a notice did not cover, if there are any. */
-  private Optional<Round> next(StepStatus status, KnownEntry notice, long before) {
+  /** Returns the round for those whom no notice covered, if there are any. */
+  private Optional<Round> next(StepStatus status, List<KnownEntry> notices, long before) {
     Step step = status.step();
     List<String> subjects =
         answering(Answer.YES, step, before).stream()
-            .filter(subject -> !covers(notice, step, subject, before))
+            .filter(
+                subject ->
+                    notices.stream().noneMatch(notice -> covers(notice, step, subject, before)))
             .toList();
     return subjects.isEmpty()
         ? Optional.empty()
@@ -168,6 +220,14 @@ record SubjectDuties(
   /** A death is a new event, even for a person whose serious harm was notified. */
   private boolean covers(KnownEntry notice, Step step, String subject, long before) {
     DeathHistory deaths = index.deaths();
+    if (isHarmedAfter(notice, step, subject)
+        || (isRaisedByDeath(step)
+            && deaths
+                .laterDeath(subject, before)
+                .filter(death -> death.follows(notice))
+                .isPresent())) {
+      return false;
+    }
     long given = notice.sequence() + 1;
     long since = Math.max(given, index.subjectSince(subject));
     Optional<LaterDeath> later =
@@ -208,6 +268,7 @@ record SubjectDuties(
                           subject, Math.max(notice.sequence() + 1, index.subjectSince(subject))));
       doneOn(met.step())
           .filter(date -> isNewDate(date, now, then))
+          .filter(date -> !precedes(date, now, owed.deaths().get(subject)))
           .flatMap(date -> now.of(date).moment())
           .ifPresentOrElse(
               when -> rounds.add(round(met.metAt(when), List.of(subject), NOW, death -> true)),
@@ -217,6 +278,16 @@ record SubjectDuties(
       rounds.add(round(owed.status(), left, NOW, death -> true));
     }
     return rounds;
+  }
+
+  /** A date that was recorded together with a death shows that the death was known by then. */
+  private boolean precedes(String date, Facts now, @Nullable LaterDeath death) {
+    return death != null
+        && !factsOf(death.subject(), death.sequence() + 1).of(date).equals(now.of(date))
+        && now.of(date)
+            .moment()
+            .filter(when -> when.day().isBefore(death.known().day()))
+            .isPresent();
   }
 
   private StepStatus asFirstGiven(StepStatus status, List<LaterDeath> following) {

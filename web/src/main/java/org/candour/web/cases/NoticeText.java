@@ -1,9 +1,11 @@
 package org.candour.web.cases;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
@@ -18,17 +20,23 @@ public final class NoticeText {
 
   /** Returns whom it is about, then when each earlier notice was given. */
   public static List<String> briefing(StepStatus notice, CaseView view) {
-    return Stream.concat(
-            Stream.concat(
-                about(notice, view),
-                notice.schedule().withdrawn().stream()
-                    .map(
-                        when ->
-                            "The publication was withdrawn on "
-                                + LondonTime.format(when.day())
-                                + ".")),
-            notice.earlier().stream().map(earlier -> given(earlier, view)))
-        .toList();
+    List<String> notes = new ArrayList<>(about(notice, view).toList());
+    notice
+        .schedule()
+        .withdrawn()
+        .ifPresent(
+            when ->
+                notes.add(
+                    "The publication was withdrawn on " + LondonTime.format(when.day()) + "."));
+    notice.earlier().forEach(earlier -> notes.add(given(earlier, view)));
+    if (!notice.isDone()
+        && !notice.subjects().isEmpty()
+        && notice.step() instanceof Step.Obligation duty
+        && !duty.recipientNames().isEmpty()) {
+      notes.add(
+          "A notice covers only what was known on the day it was given. This task stays open for anything later.");
+    }
+    return notes;
   }
 
   private static Stream<String> about(StepStatus notice, CaseView view) {

@@ -121,14 +121,22 @@ class StatutoryNoticeTest {
   void is_owed_once_more_after_a_death_by_that_date_alone(StepDone second) {
     CasePageFixture fixture =
         referred(BundledFrameworks.framework(MK))
-            .reported(OF_REVIEW)
-            .with(new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(true))));
+            .with(new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(true))))
+            .reportedOn(SENT, OF_REVIEW);
 
     assertThat(fixture.view().tasks())
         .filteredOn(shown -> isNotice(shown.task()))
         .singleElement()
         .matches(shown -> !shown.task().isOverdue(CasePageFixture.NOW));
     assertThat(fixture.reported(second).view().tasks()).noneMatch(shown -> isNotice(shown.task()));
+    assertThat(
+            fixture.view().assessment().all().stream().flatMap(review -> review.steps().stream()))
+        .filteredOn(step -> names().stream().anyMatch(name -> name.step().equals(step.step().id())))
+        .hasSize(2)
+        .allSatisfy(
+            step ->
+                assertThat(step.occurrences().flatMap(each -> each.met().stream()))
+                    .containsExactly(SENT, new AtInstant(CasePageFixture.NOW)));
   }
 
   @Test

@@ -438,7 +438,14 @@ record CaseFrontSheet(
     boolean overtaken =
         DeathHistory.overtakes(
             Journal.of(view.history()).asOf(made), view.frameworks(), question, sequence);
-    return new Line(question.label(), overtaken ? "Not recorded since the death" : answer);
+    if (!overtaken) {
+      return new Line(question.label(), answer);
+    }
+    boolean anyoneLives =
+        SubjectView.all(view).stream().anyMatch(subject -> !subject.member().hasDied());
+    return new Line(
+        question.label(),
+        anyoneLives ? "Before the death: " + answer : "Not recorded since the death");
   }
 
   private static String twoSentences(String answer) {

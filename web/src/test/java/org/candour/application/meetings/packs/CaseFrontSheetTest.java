@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.document.write.pdf.FrontSection;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
@@ -45,6 +46,15 @@ class CaseFrontSheetTest {
     assertThat(safety(fixture.referredWith(Map.of())))
         .as("referred after it")
         .startsWith("Invented");
+
+    fixture
+        .referredWith(Map.of("died", new Value.YesNo(false)))
+        .with(
+            new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Jo Reed"))),
+            new FamilyEvent.SubjectRecorded("relative-1", Map.of()));
+    assertThat(safety(fixture.with(died(true))))
+        .as("while a sibling lives")
+        .startsWith("Before the death: Invented");
   }
 
   private static ReviewEvent died(boolean died) {

@@ -20,6 +20,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.DeathEntries;
 import org.candour.web.CasePageFixture;
@@ -149,6 +150,47 @@ class DeathPagesTest {
     fixture.with(new FamilyEvent.SubjectWithdrawn(TWIN));
     assertThat(notice(fixture).firstOccurrence().met()).isEqualTo(first.met());
     assertThat(notice(fixture).firstDue()).isEqualTo(first.due());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"13,false", "11,true"})
+  void a_notice_covers_only_what_was_known_by_its_date(int day, boolean siblingIsOwed) {
+    CasePageFixture fixture =
+        CasePageFixture.rapidReview()
+            .referredWith(
+                Map.of("died", new Value.YesNo(false), "child-name", new Value.Text("Mila Reed")))
+            .with(
+                new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))),
+                new FamilyEvent.SubjectRecorded(
+                    TWIN,
+                    Map.of(
+                        "incident-on",
+                        new Value.Moment(march(12)),
+                        "council-aware",
+                        new Value.NotKnown(),
+                        "panel-notified-on",
+                        new Value.NotKnown())));
+    record(fixture, "subject");
+    assertThat(NoticeText.briefing(notice(fixture), fixture.view()))
+        .anyMatch(note -> note.contains("covers only"));
+    var given =
+        new ProgressEvent.StepDone(
+            "review-1", NOTICE, Optional.empty(), Optional.empty(), Map.of());
+
+    StepStatus owed = notice(fixture.reportedOn(march(day), given));
+    assertThat(owed.isDone()).isFalse();
+    assertThat(owed.schedule().deaths()).containsOnlyKeys("subject");
+    assertThat(owed.subjects().contains(TWIN)).isEqualTo(siblingIsOwed);
+    assertThat(
+            owed.earlier().stream()
+                .skip(1)
+                .flatMap(each -> SubjectView.about(each, fixture.view()).stream()))
+        .isEqualTo(siblingIsOwed ? List.of() : List.of("About Jonah Reed."));
+    assertThat(notice(fixture.reported(given)).isDone()).isTrue();
+  }
+
+  private static OnDate march(int day) {
+    return new OnDate(LocalDate.of(2026, 3, day));
   }
 
   private static StepStatus notice(CasePageFixture fixture) {
