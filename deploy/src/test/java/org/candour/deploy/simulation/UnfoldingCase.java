@@ -39,6 +39,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.PublicReferralRules;
@@ -144,6 +145,7 @@ final class UnfoldingCase {
     for (Arrival arrival : order) {
       nextDay();
       arrive(arrival);
+      answerForOtherChildren();
       nextDay();
       playUntil(
           state -> state.current().stream().noneMatch(task -> isNotice(state, task)),
@@ -182,6 +184,25 @@ final class UnfoldingCase {
         news.add(new News("Ines", "death", world.clock().today()));
       }
       case PANEL_DECIDES -> playUntilDone(setting.decision());
+    }
+  }
+
+  /** The rapid review asks things of each child that the first type of review did not. */
+  private void answerForOtherChildren() {
+    Assessment now = CaseState.read(world, reference).assessment();
+    for (String child :
+        now.review(RAPID).isPresent() ? now.facts().others().keySet() : Set.<String>of()) {
+      Facts own = now.facts().bySubject().getOrDefault(child, Facts.none());
+      Map<String, Value> missing = harmed(type(setting.rapidType()));
+      missing
+          .entrySet()
+          .removeIf(
+              fact ->
+                  !(fact.getValue() instanceof Value.YesNo
+                      && own.of(fact.getKey()) instanceof Value.NotKnown));
+      if (!missing.isEmpty()) {
+        Scene.of(world, reference).execute(new FamilyCommand.RecordSubject(child, missing));
+      }
     }
   }
 

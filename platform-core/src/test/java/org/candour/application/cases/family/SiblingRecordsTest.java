@@ -105,7 +105,7 @@ class SiblingRecordsTest {
     assertThat(otherSubjects("Evie Hartwell", Selection.Scope.WHOLE))
         .containsExactly(
             also
-                + "Oscar Hartwell. Recorded about them: Entry 5; Entry 6. They are named in: Entry 3.");
+                + "Oscar Hartwell. Recorded about them: Entry 5; Entry 6; Entry 7. They are named in: Entry 3.");
     assertThat(otherSubjects("Oscar Hartwell", Selection.Scope.WHOLE))
         .singleElement()
         .asString()
