@@ -35,6 +35,7 @@ class EqualSubjectsTest {
           "FamilyForAgency",
           "FamilyMember",
           "FamilyValidator",
+          "MergedReferral",
           "MissingFacts",
           "RecordLoader",
           "ReferralEvents",

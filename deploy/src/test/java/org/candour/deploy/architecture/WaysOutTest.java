@@ -43,6 +43,7 @@ class WaysOutTest {
                   "JournalCopies",
                   "LearningCommandHandler",
                   "ListedCaseCheck",
+                  "ReferralWithdrawal",
                   "ReportQuotations",
                   "ReturnCommandHandler",
                   "ReturnUploadHandler",

@@ -52,6 +52,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.MemberResponses;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Proposal;
@@ -292,7 +293,13 @@ public record CaseCommandHandler(CommandContext context) {
     }
     if (event instanceof CorrectionEvent.Corrected correction
         && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
-      keepReadReturn(context.openCase(row.reference()), correction.place());
+      RequestContext.OpenedCase opened = context.openCase(row.reference());
+      keepReadReturn(opened, correction.place());
+      Optional<CaseReferral> referral =
+          ReferralWithdrawal.referralAt(opened.caseFile(), correction.place());
+      if (referral.isPresent()) {
+        return new ReferralWithdrawal(context, opened, referral.get()).apply(correction);
+      }
       return withdraw(row, journal, correction);
     }
     return append(row, journal, events);

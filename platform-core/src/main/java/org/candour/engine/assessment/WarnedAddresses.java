@@ -137,6 +137,10 @@ public final class WarnedAddresses {
     }
   }
 
+  public boolean hasWarning(String person) {
+    return warned.contains(person);
+  }
+
   /** Whether anyone in the case has a warning. */
   public boolean hasWarnings() {
     return !warned.isEmpty();

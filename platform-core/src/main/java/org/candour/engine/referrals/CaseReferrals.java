@@ -37,7 +37,7 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
     return recorded.stream()
         .filter(
             referral ->
-                referral == recorded.get(0)
+                referral.equals(recorded.get(0))
                     || !referral.openedReview()
                     || (referral.saysAnything() && !setAside.isMistake(referral.review())))
         .toList();

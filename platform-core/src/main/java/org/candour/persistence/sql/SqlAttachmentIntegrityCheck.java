@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.IntegrityViolation;
 import org.candour.proof.VerificationReport;
@@ -21,6 +22,18 @@ import org.candour.proof.VerificationReport;
 public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_REPORTED = 50;
+
+  /**
+   * A referrer's file leaves a case with its referral, which is recorded by withdrawing its entry.
+   */
+  private static final String GIVEN_BACK =
+      "a.file is null and locate('"
+          + AttachedFile.FROM_REFERRER
+          + "', e.content) > 0"
+          + " and exists (select 1 from journal_entry c where c.partnership = e.partnership"
+          + " and c.subject = e.subject and c.kind = 'corrected'"
+          + " and json_extract(convert(c.content using utf8mb4), '$.what.place') = e.place"
+          + " and json_unquote(json_extract(convert(c.content using utf8mb4), '$.what.field')) = 'withdrawn')";
 
   /**
    * An entry that attached a file, with the file's storage details. The id is blank if the file is
@@ -51,7 +64,9 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
                 + " and a.place = e.place left join attached_file f"
                 + " on f.partnership = a.partnership and f.id = a.file where e.partnership = ?"
                 + " and e.kind in ('file-attached', 'meeting-file-attached')"
-                + " order by e.subject, e.place",
+                + " and not ("
+                + GIVEN_BACK
+                + ") order by e.subject, e.place",
             SqlAttachmentIntegrityCheck::row,
             List.of(partnership.value()));
     if (all.isEmpty()) {

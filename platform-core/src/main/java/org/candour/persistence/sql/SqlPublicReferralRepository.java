@@ -41,6 +41,28 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
         email.orElse(null),
         content.answers().array(),
         content.reason());
+    addFiles(partnership, row.reference(), content);
+  }
+
+  @Override
+  public void reopen(PartnershipId partnership, String reference, Content content) {
+    sql.update(
+        "update public_referral set state = 'WAITING', content = ?, matched = false,"
+            + " decided_by = null, decided_at = null, case_id = null"
+            + ONE,
+        content.answers().array(),
+        partnership.value(),
+        reference);
+    for (ReferralFile file : content.files()) {
+      sql.update(
+          "delete from file_entry where partnership = ? and file = ?",
+          partnership.value(),
+          file.stored().id());
+    }
+    addFiles(partnership, reference, content);
+  }
+
+  private void addFiles(PartnershipId partnership, String reference, Content content) {
     sql.insert(
         "referral_file (partnership, file, referral, name, media_type, length, hash, sealed)",
         content.files().stream()
@@ -49,7 +71,7 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
                     List.<Object>of(
                         partnership.value(),
                         file.stored().id(),
-                        row.reference(),
+                        reference,
                         file.name(),
                         file.stored().type(),
                         file.stored().length(),

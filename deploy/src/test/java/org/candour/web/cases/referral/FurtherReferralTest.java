@@ -1,9 +1,11 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.deploy.publication.PublishingCase.done;
 
 import jakarta.ws.rs.core.Response;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -15,20 +17,25 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.notes.shared.SharedNote;
+import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.SentReferral;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.AddReferral;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
@@ -521,7 +528,107 @@ reviews:
         .isEqualTo("Nia Alder, Nia Varga, born " + born);
     assertThat(nia.sex()).isPresent();
     assertThat(nia.address().isEmpty()).isEqualTo(warned);
+  }
 
+  @Test
+  void fills_and_asks_about_the_facts_of_the_incident() {
+    desk.changePolicy(
+        "facts: [child-name, born]",
+        "facts: [child-name, born, abuse, place]",
+        "\nfacts:",
+        """
+
+        facts:
+          abuse: { name: Abuse, one of: { known: Known, suspected: Suspected }, means: something else }
+          place: { name: Place, one of: { here: Here, away: Away }, means: something else }""");
+    FormData answers = desk.answers(ACCOUNT).with("policy", "2");
+    reference =
+        desk.accept(done(desk.send(answers.with("fact-abuse", "suspected"))).reference())
+            .reference();
+    AddReferralForm form =
+        form(
+            done(desk.send(answers.with("fact-abuse", "known").with("fact-place", "here")))
+                .reference());
+    FormData same = form.suggestions().with("warnings", "no");
+
+    assertThat(html(submit(form, same)))
+        .contains("“Abuse” is right for Nia")
+        .doesNotContain("is right for Oli");
+    submit(form, same.with("person-0-subject-fact-abuse", "referral"));
+    assertThat(view("mo").assessment().facts().bySubject().values())
+        .hasSize(2)
+        .allSatisfy(
+            own ->
+                assertThat(List.of(own.of("abuse"), own.of("place")))
+                    .containsExactly(new Value.Choice("known"), new Value.Choice("here")));
+  }
+
+  private void withdraw() {
+    desk.waitDays(1);
+    CaseView view = view("mo");
+    var withdrawal =
+        new CorrectionCommand.Correct(
+            view.referrals().all().get(1).sequence(), "withdrawn", new Value.YesNo(true));
+    done(
+        desk.casework
+            .cases()
+            .execute(mo, reference, withdrawal, CommandOptions.now().withVersionTag(view.tag())));
+    desk.waitDays(1);
+  }
+
+  @Test
+  void is_taken_out_of_the_wrong_case_in_one_act_and_can_open_its_own() throws Exception {
+    Family before = view("mo").family();
+    FormData answers =
+        desk.answers(ACCOUNT)
+            .with("fact-child-name", "Tom Varga")
+            .with("fact-born", LocalDate.of(2018, 2, 3))
+            .with(ReferralFamilyForm.SUBJECT + "address", "9 Sloe Road");
+    String referral =
+        done(desk.send(answers, ReferralDesk.file("Notes.txt", "His notes."))).reference();
+    PublicReferralView sent = desk.view("mo", referral);
+    FormData same =
+        FormData.empty()
+            .with("person-0", "EXISTING")
+            .with("person-0-same", "subject")
+            .with("person-0-subject-fact-born", "referral")
+            .with("person-1", "SUBJECT")
+            .with("warnings", "no");
+    desk.waitDays(1);
+    assertThat(submit(form(referral), same).getStatus()).isEqualTo(303);
+
+    withdraw();
+    assertThat(view("mo").family().members())
+        .extracting(FamilyMember::identity, FamilyMember::address, FamilyMember::links)
+        .isEqualTo(
+            before.members().stream()
+                .map(was -> tuple(was.identity(), was.address(), was.links()))
+                .toList());
+    assertThat(view("mo").referrals().all()).hasSize(1);
+    PublicReferralView returned = desk.view("mo", referral);
+    assertThat(returned.item()).isEqualTo(sent.item());
+    assertThat(returned.sent().orElseThrow().parts()).isEqualTo(sent.sent().orElseThrow().parts());
+
+    CaseView own = desk.accept(referral);
+    assertThat(own.assessment().reviews().get(0).opened().start())
+        .isEqualTo(sent.item().row().received());
+    assertThat(
+            desk.attachments
+                .list(mo, new AttachmentTarget.InCase(own.reference()))
+                .orElseThrow()
+                .files())
+        .extracting(FileView::state)
+        .containsExactly(sent.sent().orElseThrow().files().get(0).state());
+    assertThat(desk.orphans()).isEmpty();
+    assertThat(installation.verify(desk.id, Files.createDirectories(installation.heads())))
+        .isZero();
+  }
+
+  @Test
+  void keeps_protections_and_later_changes_when_withdrawn_and_can_be_added_again() {
+    String referral = fromPolice(ACCOUNT, true);
+    done(desk.execute("mo", form(referral).command(choices(form(referral)))));
+    desk.waitDays(1);
     done(
         desk.casework
             .cases()
@@ -529,10 +636,37 @@ reviews:
                 mo,
                 reference,
                 new FamilyCommand.ChangeFamilyMember(
-                    "subject", Map.of("also-known-as", new Value.NotKnown())),
+                    "relative-2", Map.of("name", new Value.Text("Kyle Vargas"))),
                 CommandOptions.now().withVersionTag(view("mo").tag())));
-    assertThat(view("mo").family().subjects().get(0).otherNames())
-        .as("after a wrong merge")
-        .isEmpty();
+
+    done(
+        desk.casework
+            .retention()
+            .execute(
+                mo,
+                new RetainedRecordId.Case(reference),
+                new RetentionCommand.PlaceHold("A claim."),
+                CommandOptions.now()));
+    done(
+        desk.casework
+            .access()
+            .execute(
+                mo,
+                reference,
+                new AccessCommand.DeclareConflict(desk.user("sam").person(), "An uncle."),
+                CommandOptions.now()));
+
+    withdraw();
+    assertThat(desk.view("mo", referral).item().row().held()).isTrue();
+    assertThat(desk.waiting("sam").items().rows()).isEmpty();
+    assertThat(view("mo").family().relatives())
+        .extracting(person -> person.displayName() + " " + person.doNotContact())
+        .containsExactly("Mia Alder true", "Kyle Vargas false");
+    assertThat(
+            new WarnedAddresses(
+                    Journal.of(view("mo").history()), view("mo").frameworks().meanings())
+                .hides(referral + "-1", Long.MAX_VALUE))
+        .isTrue();
+    assertThat(add(referral, false).referrals().all()).hasSize(2);
   }
 }

@@ -147,14 +147,15 @@ final class ReferralDesk {
   }
 
   /** Puts a second version in force from today. */
-  void changePolicy(String before, String after) {
+  void changePolicy(String... beforeAndAfter) {
+    String changed = policy();
+    for (int at = 0; at < beforeAndAfter.length; at += 2) {
+      changed = changed.replace(beforeAndAfter[at], beforeAndAfter[at + 1]);
+    }
     LocalDate today = LondonTime.dayOf(now);
     ByteString text =
         ByteString.utf8(
-            policy()
-                .replace("version: 1", "version: 2")
-                .replace("2026-01-01", today.toString())
-                .replace(before, after));
+            changed.replace("version: 1", "version: 2").replace("2026-01-01", today.toString()));
     store.inTransactionWithRetry(
         tx -> {
           tx.partnerships()

@@ -13,10 +13,12 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyFields;
@@ -24,8 +26,9 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
 
 /**
- * Merges a referral's account of a person into the case's. Blank details are filled, and another
- * name becomes an alias. Where both have an answer, the case's stays unless the user replaces it.
+ * Merges a referral's account of a person, and of their incident, into the case's. Blank details
+ * are filled, and another name becomes an alias. Where both have an answer, the case's stays unless
+ * the user replaces it.
  *
  * @param framework the version that the case follows
  * @param warned whether the case, or the user, warns about contact with anyone
@@ -53,7 +56,8 @@ public record PersonMerge(
           Meaning.SUBJECT_DISABILITY,
           Meaning.SUBJECT_HARMED,
           Meaning.SUBJECT_DETAIL,
-          Meaning.INCIDENT_DATE);
+          Meaning.INCIDENT_DATE,
+          Meaning.UNKNOWN);
 
   private static final Set<String> DETAILS =
       Set.of(
@@ -149,7 +153,15 @@ public record PersonMerge(
     List<Field> own = fields.askedBy(types());
     Facts given = sent.facts().statedBySubject().getOrDefault(referred.id(), Facts.none());
     for (Field fact : framework.facts().values()) {
-      if (FACTS.contains(fact.meaning())
+      if (fact.kind() == FieldKind.NARRATIVE) {
+        continue;
+      }
+      if (isOfIncident(fact) && (isNamedInFacts() || fields.all().contains(fact))) {
+        heldFacts()
+            .ifPresent(
+                facts ->
+                    all.add(new Difference(fact, true, facts.of(fact.id()), givenForThem(fact))));
+      } else if (FACTS.contains(fact.meaning())
           && (own.contains(fact) || (isNamedInFacts() && !fields.all().contains(fact)))) {
         Value value =
             FamilyFields.detailFor(fact.meaning())
@@ -161,6 +173,29 @@ public record PersonMerge(
       }
     }
     return all.stream().filter(this::isMergeable).toList();
+  }
+
+  /**
+   * The date of a notice is not taken from a referral, because it would complete or move a duty.
+   */
+  private boolean isOfIncident(Field fact) {
+    return (fact.meaning() == Meaning.OTHER || fact.meaning() == Meaning.OTHER_AREA)
+        && framework.reviews().values().stream()
+            .flatMap(type -> type.steps().stream())
+            .noneMatch(
+                step ->
+                    step instanceof Step.Obligation duty
+                        && duty.doneOn().equals(Optional.of(fact.id())));
+  }
+
+  /** Leaves out what they share with the person referred, so that it is asked once. */
+  private Value givenForThem(Field fact) {
+    return sent.people().stream()
+        .filter(person -> person.id().equals(referred.id()))
+        .flatMap(person -> person.facts().stream())
+        .findFirst()
+        .map(facts -> new Facts(facts).of(fact.id()))
+        .orElseGet(Value.NotKnown::new);
   }
 
   /** A due date says nothing once a date of birth is recorded. */

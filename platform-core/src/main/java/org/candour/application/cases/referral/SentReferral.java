@@ -226,21 +226,8 @@ public record SentReferral(
 
   /** Returns the answers of a referral that a case holds. Its files are the case's. */
   public static SentReferral of(CaseReferral held) {
-    List<ReferredPerson> relatives = held.people().subList(1, held.people().size());
-    Map<Integer, Map<String, Value>> subjects = new HashMap<>();
-    relatives.forEach(
-        person -> person.facts().ifPresent(facts -> subjects.put(person.position() - 1, facts)));
-    var family =
-        new ReferralCommand.ReferredFamily(
-            held.people().get(0).details(),
-            relatives.stream().map(ReferredPerson::details).toList(),
-            subjects);
     return new SentReferral(
-        new ReferralCommand.Refer(
-            held.type(), held.agency(), held.facts(), held.answers(), Optional.of(family)),
-        held.framework(),
-        List.of(),
-        held.askedOnAcceptance());
+        ReferralEvents.asSent(held), held.framework(), List.of(), held.askedOnAcceptance());
   }
 
   private Part relative(int index) {

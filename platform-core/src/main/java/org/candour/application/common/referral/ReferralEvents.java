@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.Facts;
@@ -15,6 +16,8 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.ReferredPerson;
 
 /** Maps a referral to the events that open its case. */
 public final class ReferralEvents {
@@ -74,5 +77,20 @@ public final class ReferralEvents {
             new Facts(referral.facts()).meaning(framework.meanings()),
             referral.family().map(ReferralCommand.ReferredFamily::relatives).orElse(List.of()),
             referral.family().map(ReferralCommand.ReferredFamily::subjects).orElse(Map.of()));
+  }
+
+  /** Returns a referral that a case holds, as its form gave it. */
+  public static ReferralCommand.Refer asSent(CaseReferral held) {
+    List<ReferredPerson> relatives = held.people().subList(1, held.people().size());
+    Map<Integer, Map<String, Value>> subjects = new HashMap<>();
+    relatives.forEach(
+        person -> person.facts().ifPresent(facts -> subjects.put(person.position() - 1, facts)));
+    var family =
+        new ReferralCommand.ReferredFamily(
+            held.people().get(0).details(),
+            relatives.stream().map(ReferredPerson::details).toList(),
+            subjects);
+    return new ReferralCommand.Refer(
+        held.type(), held.agency(), held.facts(), held.answers(), Optional.of(family));
   }
 }

@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -165,6 +166,11 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
         view.formatter().title(original),
         "Entry " + original.sequence() + ", " + FormattedEntry.when(original),
         entry.mayBeWithdrawn(),
+        original.event() instanceof FurtherReferralEvent.ReferralAdded
+            && view.referrals()
+                .find(original.sequence())
+                .filter(referral -> referral.acceptance().isEmpty())
+                .isPresent(),
         dependents.stream().map(step -> step.step().doneName()).toList());
   }
 

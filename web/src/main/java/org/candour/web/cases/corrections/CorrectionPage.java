@@ -24,10 +24,15 @@ public record CorrectionPage(
    * The entry to correct.
    *
    * @param caption its number and when it happened
+   * @param referral whether it added a public referral to the case
    * @param dependents the completed steps that relied on it
    */
   public record Entry(
-      String title, String caption, boolean withdrawable, List<String> dependents) {}
+      String title,
+      String caption,
+      boolean withdrawable,
+      boolean referral,
+      List<String> dependents) {}
 
   /** What the correction changes. Its texts are empty until they are chosen or entered. */
   public record Change(

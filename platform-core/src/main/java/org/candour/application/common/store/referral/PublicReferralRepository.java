@@ -45,6 +45,9 @@ public interface PublicReferralRepository {
   /** Records that a case now has the referral's answers and files, and drops them here. */
   void accept(PartnershipId partnership, String reference, PublicReferralRow.Decided decided);
 
+  /** Makes an accepted referral wait again, and takes its files from the entries that had them. */
+  void reopen(PartnershipId partnership, String reference, Content content);
+
   /** Also drops the fingerprint, so that the same referral can be made again. */
   void decline(
       PartnershipId partnership,

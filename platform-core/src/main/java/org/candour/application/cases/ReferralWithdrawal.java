@@ -1,0 +1,157 @@
+package org.candour.application.cases;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.referral.ReferralCodec;
+import org.candour.application.common.referral.ReferralEvents;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.common.store.referral.ReferralAccessRepository;
+import org.candour.application.common.store.referral.ReferralFile;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicReferralEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Takes a public referral out of the case that it was added to, so that it waits for a decision
+ * again.
+ */
+record ReferralWithdrawal(
+    CommandContext context, RequestContext.OpenedCase opened, CaseReferral referral) {
+
+  /** Returns the further referral that an entry added, unless the case was opened from it. */
+  static Optional<CaseReferral> referralAt(CaseFile caseFile, long sequence) {
+    var referrals = new CaseReferrals(caseFile.journal(), caseFile.frameworks().versions());
+    return referrals
+        .find(sequence)
+        .filter(
+            found ->
+                found.acceptance().isEmpty()
+                    && found.entry().event() instanceof FurtherReferralEvent.ReferralAdded);
+  }
+
+  CaseCommandHandler.UpdatedCase apply(Corrected withdrawal) {
+    var merge = new MergedReferral(opened.caseFile(), opened.assessment().facts(), referral);
+    List<JournalEvent> events = new ArrayList<>(List.of(withdrawal));
+    if (context.caller().inBusinessUnit()) {
+      events.addAll(merge.undoing());
+    }
+    CaseCommandHandler.UpdatedCase updated =
+        new CaseCommandHandler(context).append(opened.row(), opened.journal(), events);
+    // Checked last, because it reveals what the entry is.
+    if (!context.caller().inBusinessUnit()) {
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can withdraw a referral.")
+              .withRemedy("Ask the business unit to withdraw it."));
+    }
+    String reference = added().referral();
+    if (referrals()
+        .find(context.partnership(), reference)
+        .flatMap(PublicReferralRow::decided)
+        .flatMap(PublicReferralRow.Decided::caseId)
+        .equals(Optional.of(opened.row().id()))) {
+      reopen(reference, merge.entries());
+    }
+    return updated;
+  }
+
+  /**
+   * The case's conflicts and legal hold may be there because of this referral, so it keeps them.
+   */
+  private void reopen(String reference, List<KnownEntry> entries) {
+    referrals()
+        .reopen(
+            context.partnership(),
+            reference,
+            new PublicReferralRepository.Content(
+                ReferralCodec.write(asSent()),
+                entries.stream().flatMap(entry -> file(entry.event()).stream()).toList(),
+                ""));
+    if (!Engine.access(opened.caseFile()).excluded().isEmpty()) {
+      context
+          .tx()
+          .repository(ReferralAccessRepository.class)
+          .addMatches(context.partnership(), opened.row().id(), List.of(reference));
+    }
+    if (RetentionStatus.hold(opened.journal().entries()).isPresent()) {
+      Value reason = new Value.Text("Carried over from the case that it was withdrawn from.");
+      var held =
+          new PublicReferralEvent.PublicReferralHandled(
+              reference,
+              PublicReferralEvent.Handling.HOLD_PLACED,
+              Map.of(PublicReferralEvent.REASON, reason));
+      PartnershipJournal journal = PartnershipJournal.of(context.request());
+      journal.append(
+          journal.journal(),
+          new CommandContext(context.request(), context.options().forFollowUp())
+              .proposal(List.of(held)),
+          false,
+          context.caller().framework());
+      referrals().hold(context.partnership(), reference, true);
+    }
+  }
+
+  /** A case holds a question that is also a fact only once, and lists an unlisted referrer. */
+  private ReferralCommand.Refer asSent() {
+    // This includes anyone whose own entry has already been withdrawn.
+    CaseReferral whole =
+        new CaseReferrals(opened.caseFile().journal(), opened.caseFile().frameworks().versions())
+            .containing(added())
+            .orElseThrow();
+    ReferralCommand.Refer held = ReferralEvents.asSent(whole);
+    Map<String, Value> answers = new HashMap<>(held.answers());
+    referral.framework().pathway(held.type()).stream()
+        .flatMap(type -> type.referral().questions().stream())
+        .map(question -> question.field().id())
+        .forEach(
+            id ->
+                Optional.ofNullable(held.facts().get(id))
+                    .ifPresent(value -> answers.putIfAbsent(id, value)));
+    boolean inPolicy =
+        referral.framework().policyAgencies().stream()
+            .anyMatch(agency -> agency.id().equals(held.agency()));
+    return new ReferralCommand.Refer(
+        held.type(), inPolicy ? held.agency() : "", held.facts(), answers, held.family());
+  }
+
+  /** An erased file has no name. */
+  private static Optional<ReferralFile> file(JournalEvent event) {
+    Facts about = new Facts(event.answers());
+    return event
+        .attachedFile()
+        .filter(file -> about.of(AttachedFile.NAME).open() instanceof Value.Text)
+        .map(
+            file ->
+                new ReferralFile(
+                    file,
+                    about.of(AttachedFile.NAME).displayText(),
+                    about.of(AttachedFile.HASH).displayText()));
+  }
+
+  private FurtherReferralEvent added() {
+    return (FurtherReferralEvent) referral.entry().event();
+  }
+
+  private PublicReferralRepository referrals() {
+    return context.tx().repository(PublicReferralRepository.class);
+  }
+}
