@@ -1003,7 +1003,7 @@ components:
         others: { description: "The number of cases that would change or could not migrate, and that the caller cannot access." }
         changes:
           type: array
-          description: The differences, starting with those that make a step overdue.
+          description: The differences, starting with those that make a step due at once. These are marked `overdue`.
           items:
             type: object
             required: [kind, says, review, step, rule, overdue, cases, unnamed]

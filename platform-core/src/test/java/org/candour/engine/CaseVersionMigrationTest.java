@@ -11,15 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.dryrun.CaseDifference;
 import org.candour.engine.dryrun.CaseTrialResult;
 import org.candour.engine.dryrun.VersionTrial;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -76,6 +84,111 @@ class CaseVersionMigrationTest {
 
     private JournalEntry last(CaseScenario caseScenario) {
       return caseScenario.caseFile().journal().get(caseScenario.caseFile().journal().size() - 1);
+    }
+  }
+
+  @Nested
+  class Changes_only_the_future {
+    private CaseScenario movedOn(String day, ReviewType type, CaseScenario earlier) {
+      CaseFile file = earlier.caseFile();
+      Framework second = Northshire.version(2, LocalDate.of(2026, 6, 2), type);
+      FrameworkHistory history =
+          new FrameworkHistory(List.of(file.frameworks().version(1).orElseThrow(), second));
+      return new CaseScenario(
+              new CaseFile(
+                  file.subject(), file.journal(), history, file.calendar(), file.appointments()),
+              earlier.now(),
+              Optional.empty())
+          .on(day)
+          .by(PeopleFixtures.MANAGER)
+          .does(SECOND);
+    }
+
+    private List<String> verdicts(CaseScenario scenario) {
+      return scenario.step("returns").due().stream()
+          .map(due -> due.day().orElseThrow() + " " + due.state())
+          .distinct()
+          .toList();
+    }
+
+    private CaseScenario answered(CaseScenario scenario) {
+      return scenario
+          .by(PeopleFixtures.DIRECTOR)
+          .does(returns("council"))
+          .by(PeopleFixtures.OFFICER)
+          .does(returns("police"));
+    }
+
+    @Test
+    void so_a_shorter_limit_makes_nothing_late_that_was_on_time() {
+      ReviewType shorter = PathwayFixtures.rapidReview(8);
+      CaseScenario answered = answered(story.on("Tue 9 Jun 2026 9:00"));
+
+      assertEquals(
+          List.of("2026-06-10 MET"), verdicts(movedOn("Tue 9 Jun 2026 11:00", shorter, answered)));
+      assertEquals(
+          List.of("2026-06-09 OPEN"), verdicts(movedOn("Tue 9 Jun 2026 11:00", shorter, story)));
+    }
+
+    @Test
+    void so_a_longer_limit_excuses_nothing_that_was_late() {
+      CaseScenario late = movedOn("Thu 11 Jun 2026 9:00", PathwayFixtures.rapidReview(14), story);
+
+      assertEquals(List.of("2026-06-10 OVERDUE"), verdicts(late));
+      assertEquals(List.of("2026-06-10 MET_LATE"), verdicts(answered(late)));
+    }
+
+    @Test
+    void so_a_completed_step_that_is_deleted_stays_in_the_figures() {
+      CaseScenario late =
+          CaseScenario.referred(CaseScenario.blank("Thu 28 May 2026 9:00"), false)
+              .on("Fri 5 Jun 2026 9:00");
+      ReviewType type = PathwayFixtures.rapidReview(10);
+      ReviewType shorter =
+          PathwayFixtures.with(
+              type,
+              type.steps().stream()
+                  .filter(step -> !type.from("notice").contains(step.id()))
+                  .toList());
+      CaseScenario given =
+          late.by(PeopleFixtures.DIRECTOR)
+              .does(
+                  new ProgressEvent.StepDone(
+                      "r1",
+                      "notice",
+                      Optional.empty(),
+                      Optional.empty(),
+                      Map.of("checked", new Value.YesNo(true))));
+      CaseScenario after = movedOn("Fri 5 Jun 2026 10:00", shorter, given);
+
+      assertEquals(
+          List.of("notice"),
+          after.assessment().reviews().get(0).retired().stream()
+              .map(step -> step.step().id())
+              .toList());
+      assertEquals(figures(given), figures(after));
+    }
+
+    @Test
+    void so_an_answer_that_silence_gave_still_stands() {
+      CaseScenario deemed =
+          CaseScenario.referred(
+                  CaseScenario.blank(Northshire.deemingAgreement(), "Mon 2 Mar 2026 9:00"), false)
+              .decided("review")
+              .on("Fri 5 Jun 2026 9:00")
+              .by(PeopleFixtures.MANAGER)
+              .reports(
+                  on("Fri 5 Jun 2026"),
+                  new DecisionEvent.EndorsementGiven(
+                      "r1", "national", "accepted", Map.of(), Optional.empty()));
+      CaseScenario after = movedOn("Fri 5 Jun 2026 10:00", PathwayFixtures.rapidReview(10), deemed);
+
+      assertEquals(StepStatus.State.MET, after.step("scrutiny").state());
+      assertEquals(figures(deemed), figures(after));
+    }
+
+    private List<ReviewFigures> figures(CaseScenario scenario) {
+      return new ReviewFiguresCalculator(scenario.caseFile(), scenario.now().instant()).all();
     }
   }
 

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.candour.document.write.pdf.Passage;
-import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -62,11 +61,6 @@ final class PastStays implements Observer {
     return List.copyOf(changes);
   }
 
-  /** A known fault: a case that has moved measures its completed steps by its new version. */
-  private static boolean isKnownFault(JournalEvent event) {
-    return event instanceof CaseMigrationEvent.GoesByVersion;
-  }
-
   @Override
   public void changed(CaseState state) {
     List<JournalEntry> journal = state.file().journal();
@@ -84,10 +78,7 @@ final class PastStays implements Observer {
     List<JournalEvent> since =
         journal.stream().skip(before.entries()).map(JournalEntry::event).toList();
     if (since.stream()
-        .anyMatch(
-            event ->
-                isKnownFault(event)
-                    || PUT_RIGHT.stream().anyMatch(kind -> kind.isInstance(event)))) {
+        .anyMatch(event -> PUT_RIGHT.stream().anyMatch(kind -> kind.isInstance(event)))) {
       return;
     }
     String after =

@@ -202,7 +202,8 @@ record AssessmentFilter(
         List.of(),
         Map.of(),
         Set.of(),
-        reader.handlesContacts() ? review.delays() : List.of());
+        reader.handlesContacts() ? review.delays() : List.of(),
+        Optional.empty());
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {

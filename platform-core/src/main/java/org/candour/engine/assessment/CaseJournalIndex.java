@@ -124,14 +124,16 @@ public final class CaseJournalIndex {
       }
       reviews.put(opened.review(), new ReviewJournalIndex(known, opened));
     } else if (event instanceof GoesByVersion version) {
-      caseDuties.ifPresent(reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version()));
+      caseDuties.ifPresent(
+          reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version(), known));
       version
           .reviews()
           .forEach(
               id ->
                   review(id)
                       .ifPresent(
-                          reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version())));
+                          reviewJournalIndex ->
+                              reviewJournalIndex.migrateTo(version.version(), known)));
     } else {
       ReviewJournalIndex.reviewOf(event)
           .flatMap(this::review)

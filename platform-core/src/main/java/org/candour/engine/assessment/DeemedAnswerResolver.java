@@ -20,15 +20,30 @@ import org.candour.engine.validation.KnownEntry;
  * Finds the endorsements that the framework deems answered because their time has passed. A deemed
  * answer can open another step that is also unanswered, so the review is read repeatedly until no
  * more are found.
+ *
+ * @param settled the answers that were deemed under an earlier version of the policy
  */
-public record DeemedAnswerResolver(ReviewType type, Instant about) {
+public record DeemedAnswerResolver(
+    ReviewType type, Instant about, Map<String, DeemedAnswer> settled) {
 
   /** Reads the review with all deemed answers applied. */
   public StepReader read(ReviewJournalIndex review, Reading reading) {
     if (endorsements().isEmpty()) {
-      return reading.of(review, about, Map.of());
+      return reading.of(review, about, settled);
     }
     Map<String, DeemedAnswer> known = surviving(review, reading);
+    known.putAll(settled);
+    known
+        .entrySet()
+        .removeIf(
+            answer ->
+                settled.containsKey(answer.getKey())
+                    && reading
+                        .of(review, about, settled)
+                        .of(answer.getKey())
+                        .history()
+                        .silence()
+                        .isEmpty());
     StepReader steps = reading.of(review, about, Map.copyOf(known));
     for (int maximum = type.steps().size(); maximum > 0 && findMore(steps, known); maximum--) {
       steps = reading.of(review, about, Map.copyOf(known));
@@ -52,7 +67,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
       return deemed;
     }
     StepReader then =
-        new DeemedAnswerResolver(type, sentBack.get().happened().start())
+        new DeemedAnswerResolver(type, sentBack.get().happened().start(), settled)
             .read(review.before(sentBack.get().sequence()), reading);
     endorsements()
         .forEach(

@@ -44,6 +44,7 @@ public final class ReviewJournalIndex {
   private final KnownEntry opening;
   private final ReviewOpened opened;
   private int version;
+  private Optional<KnownEntry> moved = Optional.empty();
   private final List<KnownEntry> all = new ArrayList<>();
   private final Map<String, List<KnownEntry>> byStep = new HashMap<>();
   private final List<Map.Entry<String, KnownEntry>> shared = new ArrayList<>();
@@ -86,8 +87,14 @@ public final class ReviewJournalIndex {
   }
 
   /** Switches the review to another framework version. */
-  void migrateTo(int other) {
+  void migrateTo(int other, KnownEntry by) {
     version = other;
+    moved = Optional.of(by);
+  }
+
+  /** Returns the entry that last moved it to another version. */
+  public Optional<KnownEntry> moved() {
+    return moved;
   }
 
   /** Returns whether this is the record of the case itself rather than of a review. */

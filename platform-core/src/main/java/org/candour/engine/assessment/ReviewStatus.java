@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
@@ -34,6 +35,7 @@ import org.candour.domain.time.EventTime;
  * @param namedOn the day on which each agency was named as involved
  * @param withoutReport the steps that were recorded as signing off or publishing a report that is
  *     missing
+ * @param former how it stood before it last moved to another version, if it has
  */
 public record ReviewStatus(
     String review,
@@ -49,7 +51,8 @@ public record ReviewStatus(
     List<Reason> prohibited,
     Map<String, LocalDate> namedOn,
     Set<String> withoutReport,
-    List<Delay> delays) {
+    List<Delay> delays,
+    Optional<FormerVersion> former) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
@@ -58,6 +61,20 @@ public record ReviewStatus(
     namedOn = Map.copyOf(namedOn);
     withoutReport = Set.copyOf(withoutReport);
     delays = List.copyOf(delays);
+  }
+
+  /**
+   * Returns the steps that were completed or missed under an earlier version, and have since gone.
+   */
+  public List<StepStatus> retired() {
+    return former.map(FormerVersion::retired).orElse(List.of());
+  }
+
+  /** Returns what was already settled under the earliest version that had settled it. */
+  public <T> Optional<T> settledEarlier(Function<ReviewStatus, Optional<T>> settled) {
+    return former
+        .map(FormerVersion::review)
+        .flatMap(was -> was.settledEarlier(settled).or(() -> settled.apply(was)));
   }
 
   /** Returns the delay that has not ended. */
@@ -93,7 +110,8 @@ public record ReviewStatus(
         prohibited,
         namedOn,
         recorded,
-        delays);
+        delays,
+        former);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
@@ -111,7 +129,8 @@ public record ReviewStatus(
         prohibited,
         namedOn,
         withoutReport,
-        delays);
+        delays,
+        former);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -156,7 +175,8 @@ public record ReviewStatus(
         prohibited,
         namedOn,
         withoutReport,
-        delays.stream().filter(delay -> !delay.isOpen()).toList());
+        delays.stream().filter(delay -> !delay.isOpen()).toList(),
+        former);
   }
 
   /** Returns a copy with the blocks from the case's disagreements applied. */
@@ -196,7 +216,8 @@ public record ReviewStatus(
         List.of(),
         Map.of(),
         Set.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
@@ -214,7 +235,8 @@ public record ReviewStatus(
         prohibited,
         namedOn,
         withoutReport,
-        delays);
+        delays,
+        former);
   }
 
   ReviewStatus testedOn(Facts facts) {
@@ -232,7 +254,8 @@ public record ReviewStatus(
         prohibited,
         namedOn,
         withoutReport,
-        delays);
+        delays,
+        former);
   }
 
   public Optional<StepStatus> step(String id) {

@@ -13,6 +13,7 @@ import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 
 /**
  * A deadline: who owes a step, by when, and counted from what.
@@ -285,6 +286,38 @@ public record StepDeadline(
             own ->
                 extendedFrom().isEmpty()
                     && dueBefore.filter(own.tooLateFrom()::isAfter).isPresent());
+  }
+
+  /** Returns a deadline that had passed, as far as the one that succeeds it has been dealt with. */
+  StepDeadline inPlaceOf(StepDeadline next) {
+    State late = next.met.map(this::verdict).orElse(next.isOpen() ? State.OVERDUE : State.MISSED);
+    return new StepDeadline(requirement, next.party, basis, dueBefore, message, late, next.met);
+  }
+
+  /**
+   * Returns a copy that is due on the day when its case came under a limit that had already passed.
+   */
+  StepDeadline postponedTo(LocalDate day, Instant now) {
+    Instant end = new OnDate(day.plusDays(1)).start();
+    String why =
+        LondonTime.format(day)
+            + ", when the case moved to this version of the policy. It would otherwise be "
+            + message;
+    StepDeadline postponed =
+        new StepDeadline(requirement, party, basis, Optional.of(end), why, state, met);
+    State open = now.isBefore(end) ? State.OPEN : State.OVERDUE;
+    return new StepDeadline(
+        requirement,
+        party,
+        basis,
+        Optional.of(end),
+        why,
+        met.map(postponed::verdict).orElse(isOpen() ? open : State.NO_LONGER_ASKED),
+        met);
+  }
+
+  private State verdict(EventTime when) {
+    return when.start().isBefore(dueBefore.orElseThrow()) ? State.MET : State.MET_LATE;
   }
 
   /** Returns a copy that notes if the responsible role is vacant. */

@@ -7,6 +7,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewJournalIndex;
 
 /**
  * Provides a case as it was before later migrations, so that a report of an earlier event is
@@ -26,6 +27,23 @@ public final class PreMigrationView {
               .toList());
     }
     return caseFile;
+  }
+
+  /**
+   * Returns the case without a migration, or anything done in a review after it. Later corrections
+   * and case details still apply.
+   */
+  public static CaseFile before(CaseFile caseFile, long migration) {
+    return caseFile.withJournal(
+        caseFile.journal().stream()
+            .map(
+                entry ->
+                    entry.sequence() >= migration
+                            && (entry.event() instanceof GoesByVersion
+                                || ReviewJournalIndex.reviewOf(entry.event()).isPresent())
+                        ? ineffective(entry)
+                        : entry)
+            .toList());
   }
 
   private static boolean isLater(JournalEntry entry, EventTime happened) {

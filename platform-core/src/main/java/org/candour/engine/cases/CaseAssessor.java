@@ -1,9 +1,11 @@
 package org.candour.engine.cases;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,10 +33,13 @@ import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.VersionMove;
+import org.candour.engine.casemigration.PreMigrationView;
 import org.candour.engine.documents.MissingReport;
 import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Prohibitions;
 
 /** Derives a case's assessment from its journal. */
@@ -174,14 +179,17 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
       ReviewType type,
       Optional<ReviewEnding> ended) {
     ReviewJournalIndex review = whole.reopened(type);
+    Optional<VersionMove> move = whole.moved().flatMap(entry -> move(whole.id(), entry));
     StepReader steps =
-        new DeemedAnswerResolver(type, about)
+        new DeemedAnswerResolver(type, about, move.map(made -> made.deemed(type)).orElse(Map.of()))
             .read(
                 review,
                 (entries, at, silent) ->
                     new StepReader(
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
-    List<StepStatus> all = EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
+    List<StepStatus> underVersion =
+        EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
+    List<StepStatus> all = move.map(made -> made.apply(underVersion)).orElse(underVersion);
     Optional<ReviewEnding> closed = steps.closed();
     Optional<ReviewEnding> last =
         type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all));
@@ -202,11 +210,28 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             Set.of(),
             index
                 .delays(review.id())
-                .until(
-                    last.map(ending -> ending.when().day()), () -> ReportSignOff.day(type, all)));
+                .until(last.map(ending -> ending.when().day()), () -> ReportSignOff.day(type, all)),
+            move.map(made -> made.former(type, all, review)));
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));
+  }
+
+  /** Reads one review, or the case's own duties, as it stood when it moved. */
+  private Optional<VersionMove> move(String review, KnownEntry entry) {
+    CaseFile earlier = PreMigrationView.before(caseFile, entry.sequence());
+    CaseAssessor then =
+        new CaseAssessor(
+            earlier, knownAt, Collections.min(List.of(about, entry.happened().start())));
+    CaseJournalIndex index = new CaseJournalIndex(knownAt, earlier);
+    return index
+        .review(review)
+        .flatMap(
+            found ->
+                review.equals(ReviewType.OF_CASE)
+                    ? then.caseDuties(index, found, List.of())
+                    : then.review(index, found))
+        .map(before -> new VersionMove(before, entry, about));
   }
 
   private OwnerVacancyCheck responsible(

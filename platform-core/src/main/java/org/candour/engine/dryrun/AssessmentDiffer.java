@@ -8,6 +8,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.candour.domain.body.Register;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
@@ -92,7 +93,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
             : "an organisation that is no longer in the policy and has no successor");
   }
 
-  private static Stream<CaseDifference> steps(
+  private Stream<CaseDifference> steps(
       Optional<ReviewStatus> before, Optional<ReviewStatus> after) {
     ReviewType type = before.or(() -> after).orElseThrow().type();
     String review = type.isOfCase() ? "" : type.name();
@@ -107,7 +108,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
                     .stream());
   }
 
-  private static List<CaseDifference> step(
+  private List<CaseDifference> step(
       String review, Optional<StepStatus> before, Optional<StepStatus> after) {
     Optional<StepStatus> was = before.filter(AssessmentDiffer::isRequired);
     Optional<StepStatus> is = after.filter(AssessmentDiffer::isRequired);
@@ -137,7 +138,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
   }
 
   /** Builds the difference for a whole step, using its earliest due date. */
-  private static CaseDifference whole(Kind kind, String review, StepStatus step) {
+  private CaseDifference whole(Kind kind, String review, StepStatus step) {
     Optional<StepDeadline> due = open(step).stream().findFirst();
     boolean goes = kind == Kind.GOES || kind == Kind.DONE_AND_GONE;
     Optional<LocalDate> day = due.flatMap(StepDeadline::day);
@@ -148,17 +149,23 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
         step.step().rule().id().value(),
         step.step().owner().name(),
         "",
-        !goes && open(step).stream().anyMatch(AssessmentDiffer::isOverdue),
+        !goes && open(step).stream().anyMatch(this::isOverdue),
         goes ? day : Optional.empty(),
         goes ? Optional.empty() : day);
   }
 
-  private static boolean isOverdue(StepDeadline due) {
-    return due.state() == StepDeadline.State.OVERDUE;
+  /** Whether its limit has run out, which makes it due on the day of the move. */
+  private boolean isOverdue(StepDeadline due) {
+    return due.state() == StepDeadline.State.OVERDUE
+        || (due.extendedFrom().isEmpty()
+            && due.day().equals(Optional.of(LondonTime.dayOf(after.about())))
+            && due.calculation()
+                .filter(own -> !own.tooLateFrom().isAfter(after.about()))
+                .isPresent());
   }
 
   /** Pairs deadlines by rule and owner, then the remainder by rule alone. */
-  private static List<CaseDifference> dates(
+  private List<CaseDifference> dates(
       String review, List<StepDeadline> before, List<StepDeadline> after) {
     List<StepDeadline> was = new ArrayList<>(before);
     List<StepDeadline> is = new ArrayList<>(after);
@@ -210,7 +217,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
     return pairs;
   }
 
-  private static Optional<CaseDifference> moved(String review, DeadlinePair both) {
+  private Optional<CaseDifference> moved(String review, DeadlinePair both) {
     if (both.was().dueBefore().equals(both.is().dueBefore())) {
       return Optional.empty();
     }
@@ -225,7 +232,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
     return Optional.of(date(later ? Kind.LATER : Kind.SOONER, review, both));
   }
 
-  private static CaseDifference date(Kind kind, String review, DeadlinePair both) {
+  private CaseDifference date(Kind kind, String review, DeadlinePair both) {
     return new CaseDifference(
         kind,
         review,

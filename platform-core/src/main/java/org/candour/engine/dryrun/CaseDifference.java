@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param owes the responsible party's name, from the trial version if both versions require the
  *     step
  * @param by how far the due date moves, in the unit of its limit; empty if it does not
- * @param overdue whether the change makes it overdue
+ * @param overdue whether its new limit has already run out, so that it is due at once
  * @param from the current due date; empty if there is none
  * @param to the due date under the other version
  */

@@ -69,6 +69,12 @@ public record FirstLimit(
 
   /** Measures a review. Empty if no binding limit has started. */
   public static Optional<FirstLimit> of(ReviewStatus review) {
+    return review
+        .settledEarlier(was -> underOwnVersion(was).filter(limit -> limit.met().isPresent()))
+        .or(() -> underOwnVersion(review));
+  }
+
+  private static Optional<FirstLimit> underOwnVersion(ReviewStatus review) {
     MeasuredSteps measured = PathwayOutline.of(review.type()).measured();
     List<StepStatus> steps =
         review.statusesOf(measured.steps()).stream()

@@ -32,7 +32,8 @@ public final class ProgressOptions {
             List.of(),
             Map.of(),
             Set.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
   }

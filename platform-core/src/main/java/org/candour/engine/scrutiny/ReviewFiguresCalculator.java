@@ -3,7 +3,6 @@ package org.candour.engine.scrutiny;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -91,7 +90,9 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     return new ReviewFigures(
         assessment.reference().orElse(""),
         review.review(),
-        review.type().concept(),
+        review
+            .settledEarlier(was -> Optional.of(was.type().concept()))
+            .orElse(review.type().concept()),
         review.opened().day(),
         daysToStages(review),
         decidedConcepts(review),
@@ -115,9 +116,10 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
 
   /** A notice that is owed again still counts as it was first given. */
   private static List<StepDeadline> deadlinesOf(ReviewStatus review) {
-    List<StepDeadline> all = new ArrayList<>(review.due());
-    review.steps().forEach(step -> step.earlier().forEach(notice -> all.addAll(notice.due())));
-    return all;
+    return Stream.concat(review.steps().stream(), review.retired().stream())
+        .flatMap(StepStatus::occurrences)
+        .flatMap(step -> step.due().stream())
+        .toList();
   }
 
   /** A decision that the scrutineer sent back is already among the challenges. */
@@ -140,7 +142,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
 
   private static Map<Stage, Long> daysToStages(ReviewStatus review) {
     Map<Stage, Long> days = new EnumMap<>(Stage.class);
-    review.steps().stream()
+    Stream.concat(review.steps().stream(), review.retired().stream())
         .filter(s -> s.state() == StepStatus.State.MET)
         .forEach(
             s -> stage(s.step()).ifPresent(stage -> recordStage(days, stage, s.met(), review)));
@@ -164,7 +166,18 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
 
   private static Set<String> decidedConcepts(ReviewStatus review) {
     Set<String> concepts = new HashSet<>();
-    for (StepStatus step : review.steps()) {
+    for (StepStatus current :
+        Stream.concat(review.steps().stream(), review.retired().stream()).toList()) {
+      StepStatus step =
+          review
+              .settledEarlier(
+                  was ->
+                      was.step(current.step().id())
+                          .filter(
+                              made ->
+                                  made.sequence().equals(current.sequence())
+                                      && made.outcome().equals(current.outcome())))
+              .orElse(current);
       if (step.step() instanceof Step.Decision decision && step.state() == StepStatus.State.MET) {
         step.outcome()
             .flatMap(decision::option)

@@ -94,12 +94,16 @@ public final class CaseSummariser {
         kind,
         type.id(),
         type.name(),
-        type.concept(),
+        review.settledEarlier(was -> Optional.of(was.type().concept())).orElse(type.concept()),
         review.opened().day(),
-        progress.outcome().map(CaseSummariser::decision),
+        outcomeAsDecided(review, progress).map(CaseSummariser::decision),
         FirstLimit.of(review),
-        signedOff(review).filter(day -> hasReport),
-        published(review),
+        review
+            .settledEarlier(CaseSummariser::signedOff)
+            .filter(day -> signedOff(review).isEmpty() && !review.retired().isEmpty())
+            .or(() -> signedOff(review))
+            .filter(day -> hasReport),
+        published(review).or(() -> review.settledEarlier(this::published)),
         ended,
         ended.isPresent() ? Optional.empty() : Optional.of(position(review, progress)),
         plan.recommendations(assessment.plan(), review.review()),
@@ -145,6 +149,30 @@ public final class CaseSummariser {
                     !Collections.disjoint(
                         decision(outcome).concepts(), ReviewConcepts.FULL_OUTCOMES))
             .isPresent();
+  }
+
+  /** A decision counts as what it meant when it was made, unless it has been made again. */
+  private static Optional<ReviewOutcome> outcomeAsDecided(
+      ReviewStatus review, ReviewProgress progress) {
+    return review
+        .settledEarlier(
+            was ->
+                ReviewOutcome.of(was)
+                    .filter(
+                        made ->
+                            Stream.concat(review.steps().stream(), review.retired().stream())
+                                .anyMatch(
+                                    step ->
+                                        step.state() == StepStatus.State.MET
+                                            && step.sequence().equals(made.decision().sequence())
+                                            && step.outcome().equals(made.decision().outcome()))))
+        .filter(
+            made ->
+                progress
+                    .outcome()
+                    .filter(latest -> latest.decided().start().isAfter(made.decided().start()))
+                    .isEmpty())
+        .or(progress::outcome);
   }
 
   private static ReviewSummary.Decision decision(ReviewOutcome outcome) {

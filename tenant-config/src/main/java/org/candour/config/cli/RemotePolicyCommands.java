@@ -173,7 +173,8 @@ final class RemotePolicyCommands {
           StreamSupport.stream(change.path("cases").spliterator(), false)
               .map(caseNode -> caseNode.path("reference").asText())
               .collect(Collectors.joining(", "));
-      String overdue = change.path("overdue").asBoolean() ? ", making it overdue" : "";
+      String overdue =
+          change.path("overdue").asBoolean() ? ", so it is due on the day of the move" : "";
       to.println("  " + change.path("says").asText() + overdue + ": " + cases);
     }
     for (JsonNode staying : tried.path("staying")) {

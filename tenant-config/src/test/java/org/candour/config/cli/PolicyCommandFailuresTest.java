@@ -121,7 +121,9 @@ class PolicyCommandFailuresTest {
           {"says": "It is due earlier", "overdue": false, "cases": [{"reference": "FE-2"}]}]}
         """;
     assertEquals(PolicyCommand.FINE, tried(here(), "a.b.c"), displayText);
-    assertTrue(displayText.contains("It is due earlier, making it overdue: FE-1"), displayText);
+    assertTrue(
+        displayText.contains("It is due earlier, so it is due on the day of the move: FE-1"),
+        displayText);
     assertTrue(displayText.contains("It is due earlier: FE-2"), displayText);
   }
 

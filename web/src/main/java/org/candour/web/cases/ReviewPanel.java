@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
@@ -166,7 +167,10 @@ public record ReviewPanel(
   }
 
   private static List<Finished> finished(ReviewStatus review, CaseView view, Instant now) {
-    return review.stepsAsDrawn().stream()
+    // The policy may withhold a retired step's answer, and no longer says from whom.
+    Stream<StepStatus> retired =
+        review.retired().stream().map(step -> step.withholding(Set.of(), true));
+    return Stream.concat(retired, review.stepsAsDrawn().stream())
         .flatMap(StepStatus::occurrences)
         .filter(s -> s.state() == StepStatus.State.MET)
         .map(

@@ -215,7 +215,8 @@ class CaseOverviewTest {
                         r.prohibited(),
                         r.namedOn(),
                         Set.of(),
-                        List.of()))
+                        List.of(),
+                        Optional.empty()))
             .toList();
     return new Assessment(
         assessment.times(),

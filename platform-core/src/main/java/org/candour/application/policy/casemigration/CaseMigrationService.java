@@ -26,6 +26,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
+import org.candour.engine.dryrun.VersionTrial;
 
 /**
  * Migrates open cases to the policy version in force, after a dry run.
@@ -182,7 +183,8 @@ public record CaseMigrationService(
    * Migrates the next batch of pending cases in a partnership. Returns false if none are pending.
    */
   public boolean migrateNextBatch(PartnershipId partnership, int maximum) {
-    record Waiting(MigrationRow move, List<MigrationCaseRow> cases) {}
+    record Waiting(
+        MigrationRow move, List<MigrationCaseRow> cases, Optional<TrialFindings> shown) {}
     Optional<Waiting> waiting =
         queries
             .store()
@@ -195,21 +197,30 @@ public record CaseMigrationService(
                                 new Waiting(
                                     move,
                                     tx.repository(CaseMigrationRepository.class)
-                                        .cases(partnership, move.id(), State.WAITING, maximum))));
+                                        .cases(partnership, move.id(), State.WAITING, maximum),
+                                    tx.repository(DryRunRepository.class)
+                                        .find(partnership, DryRunService.version(move.framework()))
+                                        .filter(trial -> trial.state() == TrialRow.State.DONE)
+                                        .map(trial -> TrialFindings.read(trial.found())))));
     waiting.ifPresent(
-        batch -> batch.cases().forEach(row -> migrate(partnership, batch.move(), row)));
+        batch ->
+            batch.cases().forEach(row -> migrate(partnership, batch.move(), row, batch.shown())));
     return waiting.isPresent();
   }
 
   /** Migrates one case as the user who started the migration, with their current permissions. */
-  private void migrate(PartnershipId partnership, MigrationRow move, MigrationCaseRow row) {
+  private void migrate(
+      PartnershipId partnership,
+      MigrationRow move,
+      MigrationCaseRow row,
+      Optional<TrialFindings> shown) {
     Outcome<String> outcome =
         runner.write(
             new TenantUser(partnership, move.person()),
             new CaseMigrationCommand.MoveCases(move.framework(), List.of(row.reference())),
             CommandOptions.now(),
             Optional.of(row.reference()),
-            context -> recordMigration(context, move, row),
+            context -> recordMigration(context, move, row, shown),
             Optional::of);
     String why = failureReason(outcome);
     if (!why.isEmpty()) {
@@ -223,7 +234,10 @@ public record CaseMigrationService(
   }
 
   private static CommandRunner.Written<String> recordMigration(
-      CommandContext context, MigrationRow move, MigrationCaseRow row) {
+      CommandContext context,
+      MigrationRow move,
+      MigrationCaseRow row,
+      Optional<TrialFindings> shown) {
     if (!context
         .tx()
         .repository(CaseMigrationRepository.class)
@@ -238,6 +252,16 @@ public record CaseMigrationService(
             .orElseThrow(() -> RollbackException.notFound("framework"));
     CaseCommandHandler handler = new CaseCommandHandler(context);
     RequestContext.OpenedCase opened = context.openCase(row.reference());
+    if (shown.isPresent()
+        && !new VersionTrial(context.data().history(), to)
+            .runOn(opened.caseFile(), context.now()).differences().stream()
+                .allMatch(actual -> shown.get().foresaw(row.caseId(), actual))) {
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "version",
+                  "The move would now change this case in a way that the check did not show.")
+              .withRemedy("Check the live cases again."));
+    }
     handler.append(
         opened.row(),
         opened.journal(),

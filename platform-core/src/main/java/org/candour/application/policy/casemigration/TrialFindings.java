@@ -167,6 +167,17 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
     return all;
   }
 
+  /** Whether it showed this change to a case, although the dates may since have moved on. */
+  boolean foresaw(String caseId, CaseDifference actual) {
+    return changes.stream()
+        .filter(
+            change ->
+                change.what().kind() == actual.kind()
+                    && change.what().review().equals(actual.review())
+                    && change.what().step().equals(actual.step()))
+        .anyMatch(change -> change.hits().stream().anyMatch(hit -> hit.id().equals(caseId)));
+  }
+
   ByteString serialise() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {

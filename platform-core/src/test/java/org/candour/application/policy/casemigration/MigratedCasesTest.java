@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ class MigratedCasesTest {
     }
   }
 
-  private static final Instant JANUARY = TestStore.NOW;
+  private static final Instant JANUARY = Instant.parse("2026-01-30T09:00:00Z");
   private static final Instant LATER = Instant.parse("2026-02-02T09:00:00Z");
 
   private static TenantUser businessUnitUser(TestStore db) {
@@ -248,6 +249,24 @@ class MigratedCasesTest {
     assertTrue(view.staying().get(0).why().contains("by mistake"), view.staying()::toString);
     assertEquals(1, moves(service, user, first));
     assertEquals(0, moves(service, user, references.get(2)));
+  }
+
+  @Test
+  void stay_if_the_move_would_do_what_the_dry_run_did_not_show(TestStore db) {
+    TenantUser user = businessUnitUser(db);
+    referred(Service.started(db, db.store(), JANUARY), user);
+    Service overdue = Service.started(db, db.store(), LATER.plus(Duration.ofDays(30)));
+    overdue.casework().trials().begin(user, 2);
+    overdue.finish();
+
+    // At this time the returns are not yet overdue, so their date would move.
+    Service service = Service.started(db, db.store(), LATER);
+    move(service, user, List.of());
+    service.finish();
+
+    CaseMigrationView view = service.casework().moves().view(user, 2).orElseThrow();
+    assertEquals(0, view.moved());
+    assertTrue(view.staying().get(0).why().contains("did not show"), view::toString);
   }
 
   @Test

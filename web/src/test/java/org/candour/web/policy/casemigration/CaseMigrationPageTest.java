@@ -104,7 +104,7 @@ class CaseMigrationPageTest {
     assertTrue(
         html.contains(
             "60 cases: “Return &lt;what&gt; you hold” is due 1 working day earlier,"
-                + " making it overdue"),
+                + " so it is due on the day of the move"),
         html);
     assertTrue(html.contains("10 June 2026, changing to 9 June 2026"), html);
     assertTrue(html.contains("And 40 more."), html);
