@@ -83,7 +83,8 @@ x-key-groups:
   added in 1 1: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]
   # The same for every release so far.
-  unreleased: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation]
+  unreleased: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
+    done by opening]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -4081,6 +4082,12 @@ $defs:
                 description: The case duty that has taken its place. This duty is no longer a task, and an entry for either completes both.
                 $ref: '#/$defs/text'
                 examples: [notification]
+              done by opening:
+                title: Which type of review does it open?
+                x-names: [reviews]
+                description: A type of review. Opening one in the same case completes the duty.
+                type: string
+                examples: [learning]
               done with:
                 title: Which other step completes it?
                 x-names: [steps]

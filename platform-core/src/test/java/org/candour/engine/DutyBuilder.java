@@ -77,6 +77,7 @@ public record DutyBuilder(Step.Obligation step) {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
   }
@@ -116,6 +117,7 @@ public record DutyBuilder(Step.Obligation step) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(returns),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

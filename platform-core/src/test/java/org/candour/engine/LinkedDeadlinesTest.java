@@ -199,6 +199,7 @@ class LinkedDeadlinesTest {
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
               Optional.empty()),
           StepLabels.NONE);
     }

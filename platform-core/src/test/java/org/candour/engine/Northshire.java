@@ -175,6 +175,7 @@ public final class Northshire {
                   Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),
+                  Optional.empty(),
                   Optional.empty()),
               StepLabels.NONE));
     }

@@ -219,11 +219,6 @@ class SemanticChecksTest {
     }
 
     @Test
-    void by_a_decision_that_opens_itself_again() {
-      assertEquals(Kind.NOT_TOGETHER, review("reopens: meet").onlyErrorAt("reopens: meet").kind());
-    }
-
-    @Test
     void by_a_decision_that_opens_what_comes_after_it() {
       assertEquals(
           Kind.NOT_TOGETHER, review("reopens: begin").onlyErrorAt("reopens: begin").kind());
@@ -241,8 +236,8 @@ class SemanticChecksTest {
     }
 
     @Test
-    void not_by_opening_an_earlier_step() {
-      assertEquals(List.of(), review("reopens: notify").errors());
+    void not_by_opening_an_earlier_step_or_itself() {
+      assertEquals(List.of(), review("reopens: [notify, meet]").errors());
     }
   }
 

@@ -39,6 +39,11 @@ public record DecisionOption(
     this(id, label, onlyWhen, rule, concepts, Optional.empty(), OutcomeEffect.none());
   }
 
+  /** Whether it decides nothing, so that its decision is taken again. */
+  public boolean goesBack() {
+    return !effect.reopens().isEmpty();
+  }
+
   /** Whether it leads to a review that a statute requires. */
   public boolean isStatutory() {
     return concepts.contains("statutory-review");

@@ -88,6 +88,17 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return this instanceof Obligation duty ? duty.completion().doneWith() : Optional.empty();
   }
 
+  /** Returns the type of review whose opening in the same case completes this duty. */
+  default Optional<String> opens() {
+    return this instanceof Obligation duty ? duty.completion().opens() : Optional.empty();
+  }
+
+  /** Whether this is a decision, and the option leaves it to be taken again. */
+  default boolean goesBack(String option) {
+    return this instanceof Decision decision
+        && decision.option(option).filter(DecisionOption::goesBack).isPresent();
+  }
+
   /** Returns the effect of this outcome on the review, apart from enabling later steps. */
   default OutcomeEffect effect(String outcome) {
     if (this instanceof Decision decision) {
@@ -216,6 +227,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      * @param doneWith the step whose first entry completes it
      * @param replacedBy what has taken its place, if it is no longer required
      * @param sameAs the case duty for which it is another name
+     * @param opens the type of review whose opening in the same case completes it
      */
     public record Completion(
         boolean byReferral,
@@ -226,7 +238,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         Optional<String> appoints,
         Optional<String> doneWith,
         Optional<Replacement> replacedBy,
-        Optional<String> sameAs) {}
+        Optional<String> sameAs,
+        Optional<String> opens) {}
 
     public List<Option> answers() {
       return responses.answers();

@@ -78,7 +78,8 @@ public final class StepGraph {
 
   /** Returns whether an outcome makes its own step start again, so that nothing can follow it. */
   public static boolean undoesItself(ReviewType review, Step step, String outcome) {
-    return repeatedAfter(step, outcome).stream()
-        .anyMatch(id -> review.from(id).contains(step.id()));
+    return step.goesBack(outcome)
+        || repeatedAfter(step, outcome).stream()
+            .anyMatch(id -> review.from(id).contains(step.id()));
   }
 }

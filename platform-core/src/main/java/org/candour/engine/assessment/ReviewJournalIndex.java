@@ -221,9 +221,15 @@ public final class ReviewJournalIndex {
                     .flatMap(
                         outcome ->
                             Stream.concat(
-                                step.effect(outcome).reopens().stream(),
+                                reopenedBy(step, outcome),
                                 reopenedBySubstitution(type, step, outcome))))
         .orElse(Stream.empty());
+  }
+
+  /** Going back also reopens the decision itself, which need not wait for the steps named. */
+  private static Stream<String> reopenedBy(Step step, String outcome) {
+    Stream<String> named = step.effect(outcome).reopens().stream();
+    return step.goesBack(outcome) ? Stream.concat(named, Stream.of(step.id())) : named;
   }
 
   /** An option reopens the same steps when an endorser substitutes it. */
@@ -233,7 +239,7 @@ public final class ReviewJournalIndex {
             .flatMap(
                 option ->
                     type.step(endorsement.of()).stream()
-                        .flatMap(decision -> decision.effect(option).reopens().stream()))
+                        .flatMap(decision -> reopenedBy(decision, option)))
         : Stream.empty();
   }
 

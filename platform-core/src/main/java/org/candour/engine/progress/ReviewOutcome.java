@@ -74,7 +74,10 @@ public record ReviewOutcome(
             .toList();
     List<Step.Decision> classified =
         decisions.stream()
-            .filter(decision -> decision.options().stream().noneMatch(o -> o.concepts().isEmpty()))
+            .filter(
+                decision ->
+                    decision.options().stream()
+                        .allMatch(o -> o.goesBack() || !o.concepts().isEmpty()))
             .toList();
     if (!classified.isEmpty()) {
       return classified;

@@ -42,6 +42,7 @@ public final class ObligationFixture {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
   }

@@ -12,8 +12,9 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 
 /**
- * Reports an option or outcome that reopens its own step or a later one, a default outcome on
- * silence that reopens a step, and a step that only follows outcomes which close the review.
+ * Reports an option or outcome that reopens a later step, an endorsement that reopens itself, a
+ * default outcome on silence that reopens a step, and a step that only follows outcomes which close
+ * the review.
  */
 final class ReopenAndCloseCheck implements SemanticChecks.Check {
   @Override
@@ -32,6 +33,7 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
             outcome ->
                 step.effect(outcome).reopens().stream()
                     .filter(later::contains)
+                    .filter(again -> !(step instanceof Step.Decision && again.equals(step.id())))
                     .map(
                         again ->
                             found(

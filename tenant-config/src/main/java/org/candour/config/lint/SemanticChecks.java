@@ -36,7 +36,6 @@ public final class SemanticChecks {
           new EscalationLevelsCheck(),
           new EscalationBlockCheck(),
           new DuplicateNameCheck(),
-          new DeadEndOptionCheck(),
           new UnaskedFactCheck(),
           new ReferrerDecidesCheck(),
           new UnwinnableVoteCheck(),

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
@@ -34,6 +35,7 @@ final class StepParser {
   private static final String BY_BOOKING = "done by booking";
   private static final String BY_PAPERS = "done by sending papers";
   private static final String BY_MINUTES = "done by confirming minutes";
+  private static final String BY_OPENING = "done by opening";
   private static final String AGREES = "a manager agrees first";
 
   private final FrameworkParseContext context;
@@ -123,7 +125,8 @@ final class StepParser {
             inReview ? QuestionListParser.replacement(context, section) : Optional.empty(),
             inReview
                 ? section.optionalText("same as").map(context.caseDuties()::check)
-                : Optional.empty());
+                : Optional.empty(),
+            inReview ? opens(section, common.owner()) : Optional.empty());
     return new Step.Obligation(
         section.id(),
         name,
@@ -168,6 +171,28 @@ final class StepParser {
       section.reportError(Kind.NOT_TOGETHER, key, "who: " + owner.name());
     }
     return booking.or(() -> minutes).or(() -> papers);
+  }
+
+  /** Parses the type of review whose opening completes a duty, which has no form of its own. */
+  private Optional<String> opens(YamlSection section, Owner owner) {
+    Optional<YamlNode.Text> type = section.optionalText(BY_OPENING);
+    if (type.isPresent()) {
+      Stream.of(
+              "answers",
+              "asks",
+              "must contain",
+              "done with",
+              "every",
+              "for each",
+              "makes",
+              PublicationParser.KEY)
+          .filter(section::peek)
+          .forEach(other -> section.reportError(Kind.NOT_TOGETHER, BY_OPENING, other));
+      if (owner instanceof Owner.ByAgency) {
+        section.reportError(Kind.NOT_TOGETHER, BY_OPENING, "who: " + owner.name());
+      }
+    }
+    return type.map(id -> context.names().check(SymbolKind.REVIEW, id));
   }
 
   /** Parses "meeting", for a duty of a body, or "meeting of" and the id of a body. */

@@ -160,6 +160,11 @@ final class StepChapterBuilder {
           "When",
           duty.doneOn().map(displayNames.framework().facts()::get).map(Field::label),
           "Its date is taken from ");
+      describe(
+          "done by opening",
+          "When",
+          duty.opens().map(displayNames.framework().reviews()::get).map(ReviewType::name),
+          "It is completed by opening this review in the same case: ");
     }
     StepLabels labels = step.labels();
     labels
