@@ -142,17 +142,6 @@ class WarningsTest {
   }
 
   @Test
-  void an_option_that_leads_nowhere_while_others_do_gets_a_warning() {
-    FrameworkError warning =
-        only(
-            Kind.NOTHING_FOLLOWS,
-            SmallFramework.with(
-                "none: Nothing",
-                "none: { name: Nothing, counts as: no-further-action }, drop: Dropped"));
-    assertEquals("reviews.appraisal.steps.meet.options.drop", warning.location().path());
-  }
-
-  @Test
   void a_fact_that_is_tested_but_never_asked_for_gets_a_warning() {
     FrameworkError warning =
         only(

@@ -231,7 +231,7 @@ final class ListComparison {
   }
 
   private static boolean isCompleted(ReviewStatus review) {
-    return review.steps().stream().allMatch(StepStatus::isDone);
+    return review.isFinished();
   }
 
   /** Counts the returns to the first open request, or else to the last that was answered. */

@@ -27,6 +27,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
+import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
@@ -34,6 +35,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.people.EffectiveDateCheck;
 import org.candour.engine.people.ProposedVersion;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 
 /**
@@ -263,7 +265,11 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     Set<PersonId> writers = queries.writers(draft);
     String hash = ByteString.utf8(text).sha256().hex();
     write(new PolicyEvent.PolicySent(version, from, hash, writers));
-    RollingUpgrade.requireReadable(queries.texts().framework(ByteString.utf8(text)), context.tx());
+    Framework sent = queries.texts().framework(ByteString.utf8(text));
+    RollingUpgrade.requireReadable(sent, context.tx());
+    if (context.options().strictness() == Strictness.FULL && !sent.gaps().isEmpty()) {
+      throw RollbackException.refused(sent.gaps().stream().map(PolicyGap::reason).toList());
+    }
     notifyPeople(
         new PolicyApprovers(queries.request()).eligible(writers), News.APPROVE, version, hash);
     return version;

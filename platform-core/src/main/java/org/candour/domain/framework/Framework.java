@@ -36,6 +36,7 @@ import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.pathway.RetentionRules;
@@ -597,5 +598,10 @@ public record Framework(
   /** Returns the report on a period by which a recurring duty is met, if it opens one. */
   public Optional<PeriodReportTemplate> reportFor(RecurringDuty duty) {
     return duty.opens().flatMap(this::pathway).flatMap(PeriodReportTemplate::of);
+  }
+
+  /** Returns what must be put right before a version like this one can be sent for approval. */
+  public List<PolicyGap> gaps() {
+    return reviews().values().stream().flatMap(type -> PolicyGap.in(type).stream()).toList();
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.domain.pathway;
 
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Criterion;
@@ -25,6 +26,10 @@ public record DecisionOption(
     Set<String> concepts,
     Optional<StatutoryReview> leadsTo,
     OutcomeEffect effect) {
+  /** The concepts that lead to any full review. */
+  public static final Set<String> FULL_OUTCOMES =
+      Set.of("statutory-review", "discretionary-statutory-review", "learning-review");
+
   public DecisionOption {
     concepts = Set.copyOf(concepts);
   }
@@ -42,6 +47,11 @@ public record DecisionOption(
   /** Whether it decides nothing, so that its decision is taken again. */
   public boolean goesBack() {
     return !effect.reopens().isEmpty();
+  }
+
+  /** Whether it counts as a full review of any kind. */
+  public boolean holdsReview() {
+    return !Collections.disjoint(concepts, FULL_OUTCOMES);
   }
 
   /** Whether it leads to a review that a statute requires. */

@@ -140,6 +140,39 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
         .computeIfAbsent(id(), id -> searchSignOffs());
   }
 
+  /**
+   * Returns the decisions on the way to publication that act as its sign-off without {@code signs
+   * off}: they can send it back, or ask for a document under another id when nothing signs it off.
+   */
+  public List<Step> undeclaredSignOffs() {
+    List<Step> publishing =
+        type.steps().stream()
+            .filter(
+                other ->
+                    PublicationRules.of(other)
+                        .flatMap(PublicationRules::document)
+                        .equals(Optional.of(id())))
+            .toList();
+    return publishing.isEmpty()
+        ? List.of()
+        : type.steps().stream()
+            .filter(gate -> !(gate instanceof Step.Obligation) && !signOffs().contains(gate))
+            .filter(gate -> type.precedes(step.id(), gate.id()))
+            .filter(
+                gate -> publishing.stream().anyMatch(later -> type.precedes(gate.id(), later.id())))
+            .filter(
+                gate ->
+                    canSendBack(gate)
+                        || (signOffs().isEmpty()
+                            && gate.questions().stream().anyMatch(PathwayQuestion::isUpload)))
+            .toList();
+  }
+
+  private boolean canSendBack(Step gate) {
+    return StepGraph.outcomes(gate).stream()
+        .anyMatch(outcome -> gate.effect(outcome.id()).reopens().contains(step.id()));
+  }
+
   private List<Step> searchSignOffs() {
     return type.steps().stream()
         .filter(

@@ -99,6 +99,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         && decision.option(option).filter(DecisionOption::goesBack).isPresent();
   }
 
+  default boolean signsOffDocument() {
+    return questions().stream().anyMatch(ask -> ask.document().signsOff().isPresent());
+  }
+
   /** Returns the effect of this outcome on the review, apart from enabling later steps. */
   default OutcomeEffect effect(String outcome) {
     if (this instanceof Decision decision) {

@@ -82,4 +82,38 @@ public final class StepGraph {
         || repeatedAfter(step, outcome).stream()
             .anyMatch(id -> review.from(id).contains(step.id()));
   }
+
+  /** Returns whether a step's prerequisites can be met after an earlier step has this outcome. */
+  public static boolean follows(ReviewType review, Step step, Step earlier, String outcome) {
+    return new Branch(review, earlier.id(), outcome, new HashMap<>()).includes(step.id());
+  }
+
+  /** The steps that still apply once one step has a given outcome, as the engine decides it. */
+  private record Branch(
+      ReviewType review, String decided, String outcome, Map<String, Boolean> known) {
+
+    boolean includes(String id) {
+      Boolean before = known.putIfAbsent(id, true);
+      if (before != null) {
+        return before;
+      }
+      boolean included = review.step(id).map(this::isOpen).orElse(true);
+      known.put(id, included);
+      return included;
+    }
+
+    private boolean isOpen(Step step) {
+      List<After> all = step.guard().after();
+      return Stream.of(all, step.guard().either())
+              .allMatch(ways -> ways.isEmpty() || ways.stream().anyMatch(this::isOpen))
+          && all.stream().allMatch(way -> way.outcomes().isEmpty() || isOpen(way))
+          && (!(step instanceof Step.Endorsement endorsement) || includes(endorsement.of()));
+    }
+
+    private boolean isOpen(After way) {
+      return way.step().equals(decided)
+          ? way.outcomes().isEmpty() || way.outcomes().contains(outcome)
+          : includes(way.step());
+    }
+  }
 }

@@ -203,6 +203,7 @@ record AssessmentFilter(
         Map.of(),
         Set.of(),
         reader.handlesContacts() ? review.delays() : List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 

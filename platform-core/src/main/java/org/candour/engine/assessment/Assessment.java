@@ -140,7 +140,7 @@ public record Assessment(
     return caseDuties().stream()
             .flatMap(review -> review.steps().stream())
             .noneMatch(s -> s.state() == StepStatus.State.OPEN)
-        && reviews().stream().flatMap(r -> r.steps().stream()).allMatch(StepStatus::isDone)
+        && reviews().stream().allMatch(ReviewStatus::isFinished)
         && workList().stream().noneMatch(WorkListItem::referral);
   }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
@@ -52,6 +53,7 @@ public final class ReviewJournalIndex {
   private final Map<String, List<Map.Entry<KnownEntry, LocalDate>>> individualDeadlines =
       new HashMap<>();
   private final Map<String, Long> reopenings = new HashMap<>();
+  private final Map<String, Supplier<ReviewJournalIndex>> deferred = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
   private final Map<String, LocalDate> namedOn = new HashMap<>();
 
@@ -169,17 +171,44 @@ public final class ReviewJournalIndex {
       return this;
     }
     ReviewJournalIndex left = new ReviewJournalIndex(opening, opened, version);
+    for (KnownEntry known : taken) {
+      ReviewStepKey.from(known.event())
+          .flatMap(key -> type.step(key.step()))
+          .filter(step -> !type.isMatter() && !step.signsOffDocument())
+          .filter(step -> step.goesBack(outcomeOf(known.event()).orElseThrow()))
+          .ifPresent(
+              step ->
+                  left.deferred.putIfAbsent(
+                      step.id(), () -> extendedSince(known.sequence(), type)));
+    }
     all.stream()
         .filter(
             known ->
                 ReviewStepKey.from(known.event())
-                    .map(key -> known.sequence() > since.getOrDefault(key.step(), 0L))
+                    .map(
+                        key ->
+                            known.sequence() > since.getOrDefault(key.step(), 0L)
+                                || (known.event() instanceof Extended
+                                    && left.deferred.containsKey(key.step())))
                     .orElse(true))
         .forEach(left::add);
     shared.forEach(entry -> left.share(entry.getKey(), entry.getValue()));
     left.involved.addAll(involved);
     left.reopenings.putAll(since);
     return left;
+  }
+
+  private ReviewJournalIndex extendedSince(long sequence, ReviewType type) {
+    ReviewJournalIndex earlier = before(sequence).reopened(type);
+    all.stream()
+        .filter(known -> known.sequence() > sequence && known.event() instanceof Extended)
+        .forEach(earlier::add);
+    return earlier;
+  }
+
+  /** Returns the entries as they were when a decision first went back, with later extensions. */
+  Optional<ReviewJournalIndex> beforeDeferral(String step) {
+    return Optional.ofNullable(deferred.get(step)).map(Supplier::get);
   }
 
   /** Returns the steps after a decision that this entry sent back, except its endorsements. */

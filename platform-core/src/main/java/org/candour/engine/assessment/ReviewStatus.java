@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PathwayLayout;
+import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
@@ -36,6 +37,7 @@ import org.candour.domain.time.EventTime;
  * @param withoutReport the steps that were recorded as signing off or publishing a report that is
  *     missing
  * @param former how it stood before it last moved to another version, if it has
+ * @param heldOpenBy the gap in its policy that its outcome has reached, so that it cannot end
  */
 public record ReviewStatus(
     String review,
@@ -52,7 +54,8 @@ public record ReviewStatus(
     Map<String, LocalDate> namedOn,
     Set<String> withoutReport,
     List<Delay> delays,
-    Optional<FormerVersion> former) {
+    Optional<FormerVersion> former,
+    Optional<PolicyGap> heldOpenBy) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
@@ -89,10 +92,12 @@ public record ReviewStatus(
 
   /** Whether it is a review with work outstanding. */
   public boolean canBeDelayed() {
-    return !type.isOfCase()
-        && !type.isMatter()
-        && ended.isEmpty()
-        && !steps.stream().allMatch(StepStatus::isDone);
+    return !type.isOfCase() && !type.isMatter() && ended.isEmpty() && !isFinished();
+  }
+
+  /** Whether no step is outstanding, and no work is owed for which its policy lacks a step. */
+  public boolean isFinished() {
+    return heldOpenBy.isEmpty() && steps.stream().allMatch(StepStatus::isDone);
   }
 
   public ReviewStatus lackingReportAt(Set<String> recorded) {
@@ -111,7 +116,8 @@ public record ReviewStatus(
         namedOn,
         recorded,
         delays,
-        former);
+        former,
+        heldOpenBy);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
@@ -130,7 +136,8 @@ public record ReviewStatus(
         namedOn,
         withoutReport,
         delays,
-        former);
+        former,
+        heldOpenBy);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -156,11 +163,10 @@ public record ReviewStatus(
                                 s.step(), StepStatus.State.NOT_ASKED, List.of(reason))
                             .answeredBy(s.byAgency()))
             .toList())
-        .withOffers(List.of())
-        .withoutOpenDelay();
+        .released();
   }
 
-  private ReviewStatus withoutOpenDelay() {
+  private ReviewStatus released() {
     return new ReviewStatus(
         review,
         type,
@@ -169,14 +175,15 @@ public record ReviewStatus(
         agency,
         tests,
         steps,
-        offers,
+        List.of(),
         closed,
         ended,
         prohibited,
         namedOn,
         withoutReport,
         delays.stream().filter(delay -> !delay.isOpen()).toList(),
-        former);
+        former,
+        Optional.empty());
   }
 
   /** Returns a copy with the blocks from the case's disagreements applied. */
@@ -217,6 +224,7 @@ public record ReviewStatus(
         Map.of(),
         Set.of(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -236,7 +244,8 @@ public record ReviewStatus(
         namedOn,
         withoutReport,
         delays,
-        former);
+        former,
+        heldOpenBy);
   }
 
   ReviewStatus testedOn(Facts facts) {
@@ -255,7 +264,8 @@ public record ReviewStatus(
         namedOn,
         withoutReport,
         delays,
-        former);
+        former,
+        heldOpenBy);
   }
 
   public Optional<StepStatus> step(String id) {

@@ -2,10 +2,13 @@ package org.candour.engine.assessment;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -17,6 +20,7 @@ import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -27,6 +31,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Prohibitions;
 
 /**
@@ -43,6 +48,7 @@ public final class StepReader {
   private final Prohibitions prohibitions;
 
   private final StepDeadlineBuilder deadlines;
+  private final Function<ReviewJournalIndex, StepReader> asItWas;
   private final SubjectDuties subjects;
   private final Optional<ReviewEnding> closed;
   private final Map<String, Step> byId;
@@ -91,6 +97,8 @@ public final class StepReader {
               about);
         };
     this.deadlines = deadlinesFor.apply(index.facts(), Optional.empty(), Long.MAX_VALUE);
+    this.asItWas =
+        earlier -> new StepReader(framework, type, earlier, index, calendar, about, silent, ended);
     this.subjects = new SubjectDuties(index, review, this::evaluate, deadlinesFor);
   }
 
@@ -216,13 +224,22 @@ public final class StepReader {
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<StepDeadline> dueOf(StepStatus status) {
     List<StepDeadline> ofItems = items.deadlines(status);
-    List<StepDeadline> due = ofItems.isEmpty() ? deadlines.of(status) : ofItems;
+    List<StepDeadline> due = ofItems.isEmpty() ? ownDeadlines(status) : ofItems;
     return status.overtaken()
         ? overtakingDecision(status.step())
             .flatMap(StepStatus::met)
             .map(decided -> due.stream().map(d -> d.overtakenAt(decided)).toList())
             .orElse(due)
         : due;
+  }
+
+  /** A deferred decision keeps the dates that it had, if they had started to run. */
+  private List<StepDeadline> ownDeadlines(StepStatus status) {
+    return review
+        .beforeDeferral(status.step().id())
+        .map(earlier -> asItWas.apply(earlier).deadlines.of(status))
+        .filter(due -> due.stream().anyMatch(deadline -> deadline.dueBefore().isPresent()))
+        .orElseGet(() -> deadlines.of(status));
   }
 
   /**
@@ -243,6 +260,30 @@ public final class StepReader {
   /** Returns what ended the review, if it has ended. */
   public Optional<ReviewEnding> closed() {
     return closed;
+  }
+
+  /** Returns the gap that a decision has run into, unless a review opened since carries it on. */
+  public Optional<PolicyGap> gapReached() {
+    return PolicyGap.in(type).stream()
+        .filter(gap -> gap.option().isPresent())
+        .filter(
+            gap -> {
+              StepStatus made = of(gap.step().id());
+              return made.state() == State.MET
+                  && made.outcome().equals(gap.option())
+                  && otherReviews()
+                      .noneMatch(
+                          other -> other.opening().sequence() > made.sequence().orElseThrow());
+            })
+        .findFirst();
+  }
+
+  /** Returns the case's other reviews, except any that was a mistake or gave way to this one. */
+  private Stream<ReviewJournalIndex> otherReviews() {
+    SetAsideReviews setAside = SetAsideReviews.in(index.journal());
+    return index.reviews().stream()
+        .filter(other -> !setAside.isMistake(other.id()))
+        .filter(other -> !setAside.carriedOnBy(other.id()).equals(review.id()));
   }
 
   /** The steps with an outcome that ends the review. */
@@ -355,6 +396,9 @@ public final class StepReader {
     if (step.doneWith().isPresent()) {
       return recorded(step).orElseGet(() -> followingAnother(step, step.doneWith().get()));
     }
+    if (step.opens().isPresent()) {
+      return byOpening(step, step.opens().get());
+    }
     if (StepItemsReader.handles(step)) {
       return items.status(step, recorded(step), () -> guarded(step));
     }
@@ -376,6 +420,27 @@ public final class StepReader {
               }
               return open;
             });
+  }
+
+  /** If the review was already open, the duty is done as soon as it is owed. */
+  private StepStatus byOpening(Step step, String next) {
+    StepStatus own = guarded(step);
+    Optional<KnownEntry> opening =
+        otherReviews()
+            .filter(other -> other.type().equals(next))
+            .map(ReviewJournalIndex::opening)
+            .findFirst();
+    if (own.state() != State.OPEN || opening.isEmpty()) {
+      return own;
+    }
+    StepStatus met = StepStatus.met(step, opening.get(), "done", "Review opened");
+    return step.guard()
+        .prerequisites()
+        .flatMap(after -> of(after.step()).since().stream())
+        .filter(owed -> owed.start().isAfter(opening.get().happened().start()))
+        .max(Comparator.comparing(EventTime::start))
+        .map(met::metAt)
+        .orElse(met);
   }
 
   /** A duty that is done with another step is required only if that step is. */

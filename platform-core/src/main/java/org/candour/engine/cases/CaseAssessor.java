@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ActionPlan;
@@ -190,9 +191,10 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     List<StepStatus> underVersion =
         EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
     List<StepStatus> all = move.map(made -> made.apply(underVersion)).orElse(underVersion);
-    Optional<ReviewEnding> closed = steps.closed();
+    Optional<PolicyGap> gap = ended.isPresent() ? Optional.empty() : steps.gapReached();
+    Optional<ReviewEnding> closed = steps.closed().filter(ending -> gap.isEmpty());
     Optional<ReviewEnding> last =
-        type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all));
+        type.isOfCase() || gap.isPresent() ? closed : closed.or(() -> ReviewEnding.byLastStep(all));
     ReviewStatus status =
         new ReviewStatus(
             review.id(),
@@ -211,7 +213,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             index
                 .delays(review.id())
                 .until(last.map(ending -> ending.when().day()), () -> ReportSignOff.day(type, all)),
-            move.map(made -> made.former(type, all, review)));
+            move.map(made -> made.former(type, all, review)),
+            gap);
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));

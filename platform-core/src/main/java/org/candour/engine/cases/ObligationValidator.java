@@ -53,7 +53,7 @@ final class ObligationValidator {
     if (owedByCase.isPresent()) {
       new StepTimingValidator(context.framework(), owedByCase.get(), result)
           .checkCompleted(context.happened());
-    } else {
+    } else if (!step.signsOffDocument() || !context.needsReconsidering(status)) {
       requireNotYetRecorded(stepDone, status, caseFile, result);
     }
     context.checkTiming(isPerAgency(step) ? status.owedBy(stepDone.agency()) : status, result);
@@ -63,6 +63,11 @@ final class ObligationValidator {
         .validate(stepDone.review(), step, stepDone.answer().orElse(""));
     validateAnswer(stepDone.answer(), step, result);
     CommissionValidator.checkChoice(step, stepDone.review(), stepDone.answers(), caseFile, result);
+    if (step.opens().isPresent()) {
+      result.addViolation(
+          Reason.integrity("step", "“" + step.name() + "” is completed by opening the review.")
+              .withRemedy("Open it in this case. If it does not apply, correct the decision."));
+    }
     if (step.appoints().isPresent()
         && Commission.in(caseFile.journal(), stepDone.review()).current().isEmpty()) {
       result.addNewRequirement(

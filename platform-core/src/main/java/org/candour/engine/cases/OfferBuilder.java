@@ -51,7 +51,9 @@ record OfferBuilder(
         && status.escalationPosition().isPresent()) {
       settle(status, decision, label(status), offers);
     } else if (status.state() == State.MET) {
-      if (step instanceof Step.Obligation duty && duty.items().anyNumberOfTimes()) {
+      if (step instanceof Step.Obligation duty
+          && (duty.items().anyNumberOfTimes()
+              || (duty.signsOffDocument() && needsReconsidering(status)))) {
         offers.add(offer(Act.DO, status, duty.taskName(), plain(duty)));
       }
       if (step instanceof Step.Endorsement endorsement && needsReconsidering(status)) {

@@ -9,6 +9,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewDocument;
@@ -85,16 +86,38 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
   }
 
   /**
-   * Returns the version that is signed off: the one named by the last of the steps that sign the
-   * document off. Empty until then, if it was sent back, and if the policy has no such step.
+   * Returns the latest version that every sign-off has approved. Empty until then, if it was sent
+   * back, and if the policy has no such step.
    */
   public Optional<DocumentVersion> approved(String document) {
-    List<Optional<DocumentVersion>> named =
-        finalSignOffs(document).stream()
-            .map(step -> signedOffAt(step, document))
-            .distinct()
+    List<StepStatus> all = signOffs(document);
+    List<List<DocumentVersion>> approvals =
+        all.stream()
+            // An older client may have recorded an earlier sign-off without a version.
+            .filter(step -> isLast(step, all) || signedOffAt(step, document).isPresent())
+            .map(step -> approvedAt(step, document))
             .toList();
-    return named.size() == 1 ? named.get(0) : Optional.empty();
+    return approvals.stream()
+        .flatMap(List::stream)
+        .filter(version -> approvals.stream().allMatch(each -> each.contains(version)))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Returns each version that a step has signed off, in order; none unless its sign-off stands. */
+  private List<DocumentVersion> approvedAt(StepStatus step, String document) {
+    Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review.review(), step.step().id()));
+    return signedOffAt(step, document).isEmpty()
+        ? List.of()
+        : entries.stream()
+            .filter(known -> known.isActive() && ReviewStepKey.from(known.event()).equals(key))
+            .filter(
+                known ->
+                    known.event() instanceof ProgressEvent.StepDone
+                        || ReviewJournalIndex.outcomeOf(known.event())
+                            .filter(outcome -> approves(step.step(), outcome))
+                            .isPresent())
+            .flatMap(known -> signedBy(known, step.step(), document).stream())
+            .toList();
   }
 
   /**
@@ -139,22 +162,17 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
   /** Returns the steps that sign a document off and apply to this review, in framework order. */
   public List<StepStatus> signOffs(String document) {
     return ReviewDocument.find(review.type(), document).stream()
-        .flatMap(found -> found.signOffs().stream())
+        .flatMap(
+            found -> Stream.concat(found.signOffs().stream(), found.undeclaredSignOffs().stream()))
         .flatMap(step -> review.step(step.id()).stream())
         .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
         .filter(step -> step.history().silence().isEmpty()) // silence names no version
         .toList();
   }
 
-  private List<StepStatus> finalSignOffs(String document) {
-    List<StepStatus> all = signOffs(document);
+  private boolean isLast(StepStatus step, List<StepStatus> all) {
     return all.stream()
-        .filter(
-            step ->
-                all.stream()
-                    .noneMatch(
-                        later -> review.type().precedes(step.step().id(), later.step().id())))
-        .toList();
+        .noneMatch(later -> review.type().precedes(step.step().id(), later.step().id()));
   }
 
   /** Returns the version that one step has signed off, if it has. */
@@ -164,13 +182,24 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .filter(sequence -> approves(step.step(), step.outcome().orElse("")))
         .flatMap(
             sequence -> entries.stream().filter(known -> known.sequence() == sequence).findFirst())
-        .flatMap(known -> known.isOutside() ? first(document) : named(known, document));
+        .flatMap(known -> signedBy(known, step.step(), document));
   }
 
-  /** A sign-off made outside the service applies to the first version that is attached. */
-  private Optional<DocumentVersion> first(String document) {
-    return versions(document, Optional.empty()).stream()
-        .findFirst()
+  /**
+   * A sign-off made outside the service applies to the first version that is attached. One whose
+   * step does not ask for the version applies to the latest at the time.
+   */
+  private Optional<DocumentVersion> signedBy(KnownEntry known, Step step, String document) {
+    if (!known.isOutside()
+        && step.questions().stream().anyMatch(ask -> ask.field().id().equals(document))) {
+      return named(known, document);
+    }
+    Stream<DocumentVersion> versions = versions(document, Optional.empty()).stream();
+    return (known.isOutside()
+            ? versions.findFirst()
+            : versions
+                .filter(version -> version.sequence() < known.sequence())
+                .reduce((earlier, later) -> later))
         .filter(version -> !version.isErased());
   }
 
@@ -228,30 +257,37 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
   public List<Assessment.Attention> laterVersions() {
     List<Assessment.Attention> found = new ArrayList<>();
     for (ReviewDocument document : ReviewDocument.of(review.type())) {
-      for (StepStatus step : finalSignOffs(document.id())) {
-        signedOffAt(step, document.id())
-            .filter(
-                signed -> !(step.step() instanceof Step.Obligation)) // a duty cannot be repeated
-            .flatMap(
-                signed ->
-                    latest(document.id(), Optional.empty())
-                        .filter(latest -> latest.sequence() > step.sequence().orElseThrow())
-                        .filter(latest -> latest.number() != signed.number())
-                        .map(latest -> notSignedOff(document, step, signed, latest)))
-            .ifPresent(
-                reason ->
-                    found.add(new Assessment.Attention(step.sequence().orElseThrow(), reason)));
+      Optional<DocumentVersion> latest = latest(document.id(), Optional.empty());
+      List<StepStatus> all = latest.isEmpty() ? List.of() : signOffs(document.id());
+      for (StepStatus step : all) {
+        DocumentVersion newest = latest.orElseThrow();
+        if (signedOffAt(step, document.id()).filter(signed -> !signed.equals(newest)).isEmpty()) {
+          continue;
+        }
+        long signedAt = step.sequence().orElseThrow();
+        Optional<DocumentVersion> approved = approved(document.id());
+        // Sign-offs that chose different versions would otherwise have no way to agree.
+        if (newest.sequence() > signedAt
+            || (approved.isEmpty() && all.stream().allMatch(StepStatus::isDone))) {
+          found.add(
+              new Assessment.Attention(signedAt, notSignedOff(document, step, newest, approved)));
+        }
       }
     }
     return found;
   }
 
   private static Reason notSignedOff(
-      ReviewDocument document, StepStatus step, DocumentVersion signed, DocumentVersion latest) {
+      ReviewDocument document,
+      StepStatus step,
+      DocumentVersion latest,
+      Optional<DocumentVersion> approved) {
     return Reason.of(
             step.step().rule(),
-            "Version %d of “%s” is not signed off. Version %d remains the approved one."
-                .formatted(latest.number(), document.name(), signed.number()))
+            "Version %d of “%s” is not signed off.".formatted(latest.number(), document.name())
+                + approved
+                    .map(version -> " Version " + version.number() + " remains the approved one.")
+                    .orElse(""))
         .withRemedy("Record “" + step.step().name() + "” again, or withdraw the later version.");
   }
 }

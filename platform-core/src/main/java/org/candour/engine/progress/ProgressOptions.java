@@ -33,6 +33,7 @@ public final class ProgressOptions {
             Map.of(),
             Set.of(),
             List.of(),
+            Optional.empty(),
             Optional.empty());
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
@@ -43,6 +44,7 @@ public final class ProgressOptions {
     Map<String, DecisionOption> options = new LinkedHashMap<>();
     ReviewOutcome.mainDecisions(type).stream()
         .flatMap(decision -> decision.options().stream())
+        .filter(option -> !option.goesBack())
         .forEach(option -> options.putIfAbsent(option.id(), option));
     return List.copyOf(options.values());
   }

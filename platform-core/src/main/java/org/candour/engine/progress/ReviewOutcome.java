@@ -73,12 +73,7 @@ public record ReviewOutcome(
             .filter(decision -> !decision.recommends())
             .toList();
     List<Step.Decision> classified =
-        decisions.stream()
-            .filter(
-                decision ->
-                    decision.options().stream()
-                        .allMatch(o -> o.goesBack() || !o.concepts().isEmpty()))
-            .toList();
+        decisions.stream().filter(ReviewOutcome::isClassified).toList();
     if (!classified.isEmpty()) {
       return classified;
     }
@@ -87,5 +82,13 @@ public record ReviewOutcome(
             decisions.stream().filter(decision -> decision.guard().onlyWhen().isEmpty()))
         .limit(1)
         .toList();
+  }
+
+  /**
+   * Going back needs no category, but sending a draft back does not make a sign-off the outcome.
+   */
+  private static boolean isClassified(Step.Decision decision) {
+    return decision.options().stream()
+        .allMatch(o -> !o.concepts().isEmpty() || (o.goesBack() && !decision.signsOffDocument()));
   }
 }

@@ -71,7 +71,7 @@ public record ReviewProgress(
    * The furthest phase reached, ignoring steps that opened early in a stage that is still to come.
    */
   private static Optional<String> phase(ReviewStatus review, List<ReviewStage> stages) {
-    if (review.steps().stream().allMatch(StepStatus::isDone)) {
+    if (review.isFinished()) {
       return Optional.empty();
     }
     int current =

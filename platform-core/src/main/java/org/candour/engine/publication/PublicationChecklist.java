@@ -49,7 +49,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   private Item document(ReviewDocument document, ReleasableFiles files) {
     Optional<DocumentVersion> version = files.approved(document);
     return new Item(
-        document.name() + (document.signOffs().isEmpty() ? " completed" : " signed off"),
+        document.name() + (files.needsSignOff(document) ? " signed off" : " completed"),
         version.isPresent() ? State.DONE : State.MISSING,
         version.map(found -> "Version " + found.number()).orElse(""),
         Optional.empty(),

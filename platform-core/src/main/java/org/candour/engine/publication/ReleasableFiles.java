@@ -179,6 +179,10 @@ public record ReleasableFiles(
         && documents.signOffs(document.id()).stream().anyMatch(StepStatus::doneOutside);
   }
 
+  boolean needsSignOff(ReviewDocument document) {
+    return new ReviewDocuments(review, entries).needsSignOff(document.id());
+  }
+
   private Reason notApproved(ReviewDocument document) {
     return awaitsFile(document)
         ? Reason.input(
@@ -187,7 +191,12 @@ public record ReleasableFiles(
                     + document.name()
                     + "” was signed off outside Candour, and has not been attached.")
             .withRemedy("Attach the signed-off version on the case’s Documents tab.")
-        : Reason.input("files", "“" + document.name() + "” has not been signed off.");
+        : Reason.input(
+            "files",
+            "“"
+                + document.name()
+                + "” has not been "
+                + (needsSignOff(document) ? "signed off." : "completed."));
   }
 
   /** Returns why a draft's files cannot be published now; empty if they can. */
@@ -201,9 +210,12 @@ public record ReleasableFiles(
       problems.add(
           Reason.input(
                   "files",
-                  "Version %d of “%s” is the signed-off one, and must be included."
-                      .formatted(version.orElseThrow().number(), document.get().name()))
-              .withRemedy("Select it, or attach a corrected version and have that signed off."));
+                  "Version %d of “%s” is the %s one, and must be included."
+                      .formatted(
+                          version.orElseThrow().number(),
+                          document.get().name(),
+                          needsSignOff(document.get()) ? "signed-off" : "latest"))
+              .withRemedy("Select it, or attach a corrected version."));
     }
     if (draft.files().stream().anyMatch(restrictedFiles()::contains)) {
       problems.add(
@@ -220,7 +232,9 @@ public record ReleasableFiles(
                   "files",
                   document.isEmpty() && rules.document().isPresent()
                       ? "A selected file cannot be published, because the decision is not to publish the whole document or the file has been replaced."
-                      : "A selected file is not a signed-off version, so it cannot be published.")
+                      : document.filter(main -> !needsSignOff(main)).isPresent()
+                          ? "A selected file is not the latest version, so it cannot be published."
+                          : "A selected file is not a signed-off version, so it cannot be published.")
               .withRemedy("Select only the files that are offered."));
     }
     return problems;

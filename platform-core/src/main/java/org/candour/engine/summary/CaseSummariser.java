@@ -74,7 +74,7 @@ public final class CaseSummariser {
     ReviewType type = review.type();
     ReviewProgress progress = ReviewProgress.of(review, assessment.about());
     Optional<LocalDate> ended = review.ended().map(ending -> ending.when().day());
-    if (ended.isEmpty() && review.steps().stream().allMatch(StepStatus::isDone)) {
+    if (ended.isEmpty() && review.isFinished()) {
       // No step applies, so there was never any work.
       ended = Optional.of(review.opened().day());
     }
@@ -121,13 +121,12 @@ public final class CaseSummariser {
     return new ReviewSummary.Route(
         review.steps().stream().anyMatch(StepStatus::doneOutside),
         publishing(review.type()).findAny().isPresent()
-            || review.type().steps().stream()
-                .flatMap(step -> step.questions().stream())
-                .anyMatch(question -> question.document().signsOff().isPresent()),
-        assessment.reviews().stream().anyMatch(earlier -> follows(review, earlier)),
+            || review.type().steps().stream().anyMatch(Step::signsOffDocument),
         assessment.reviews().stream()
-            .filter(later -> follows(later, review))
-            .map(later -> later.opened().day())
+            .flatMap(earlier -> handover(earlier, review).stream())
+            .anyMatch(review.opened().day()::equals),
+        assessment.reviews().stream()
+            .flatMap(later -> handover(review, later).stream())
             .min(Comparator.naturalOrder()),
         review.statusesOf(publishing(review.type()).toList()).stream()
             .flatMap(step -> step.publicationWithdrawn().stream())
@@ -136,19 +135,33 @@ public final class CaseSummariser {
   }
 
   /**
-   * Whether one review carries out another's decision. One with a report has carried out its own.
+   * Returns when one review began to carry out another's decision. Without {@code done by opening},
+   * that is inferred from the two types. A review with a report has carried out its own.
    */
-  private static boolean follows(ReviewStatus later, ReviewStatus earlier) {
-    return ReviewConcepts.FOLLOW_ON_TYPES.contains(later.type().concept())
-        && !ReviewConcepts.FOLLOW_ON_TYPES.contains(earlier.type().concept())
-        && signedOff(earlier).isEmpty()
-        && ReviewOutcome.of(earlier)
-            .filter(outcome -> !outcome.decided().day().isAfter(later.opened().day()))
-            .filter(
-                outcome ->
-                    !Collections.disjoint(
-                        decision(outcome).concepts(), ReviewConcepts.FULL_OUTCOMES))
-            .isPresent();
+  private static Optional<LocalDate> handover(ReviewStatus earlier, ReviewStatus later) {
+    if (earlier.isSetAside() || later.isSetAside() || signedOff(earlier).isPresent()) {
+      return Optional.empty();
+    }
+    LocalDate opened = later.opened().day();
+    return earlier.steps().stream()
+        .filter(step -> step.step().opens().equals(Optional.of(later.type().id())))
+        .flatMap(step -> step.met().stream())
+        .map(EventTime::day)
+        .findFirst()
+        .or(
+            () ->
+                ReviewOutcome.of(earlier)
+                    .filter(outcome -> isFollowOn(later) && !isFollowOn(earlier))
+                    .filter(outcome -> !outcome.decided().day().isAfter(opened))
+                    .filter(
+                        outcome ->
+                            !Collections.disjoint(
+                                decision(outcome).concepts(), ReviewConcepts.FULL_OUTCOMES))
+                    .map(outcome -> opened));
+  }
+
+  private static boolean isFollowOn(ReviewStatus review) {
+    return ReviewConcepts.FOLLOW_ON_TYPES.contains(review.type().concept());
   }
 
   /** A decision counts as what it meant when it was made, unless it has been made again. */

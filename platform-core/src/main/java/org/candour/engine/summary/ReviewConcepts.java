@@ -1,6 +1,7 @@
 package org.candour.engine.summary;
 
 import java.util.Set;
+import org.candour.domain.pathway.DecisionOption;
 
 /** The terms for full reviews in the vocabulary that all partnerships share. */
 public final class ReviewConcepts {
@@ -10,8 +11,7 @@ public final class ReviewConcepts {
       Set.of("statutory-review", "discretionary-statutory-review");
 
   /** The outcomes that lead to any full review. */
-  public static final Set<String> FULL_OUTCOMES =
-      Set.of("statutory-review", "discretionary-statutory-review", "learning-review");
+  public static final Set<String> FULL_OUTCOMES = DecisionOption.FULL_OUTCOMES;
 
   /** The types that can carry out a decision that was made in another review. */
   public static final Set<String> FOLLOW_ON_TYPES = Set.of("learning review", "statutory review");

@@ -82,6 +82,7 @@ public record NoticeBatch(ReviewStatus review, List<Task> tasks) {
         && duty.items().makes().isEmpty()
         && !duty.items().reportsOnActions()
         && duty.appoints().isEmpty()
+        && duty.opens().isEmpty()
         && duty.completion().meetingTask().isEmpty()
         && PublicationRules.of(duty).isEmpty()
         && !review.type().isMatter()

@@ -69,7 +69,8 @@ final class FixSuggestions {
           "Review the policy and set the next review date, or confirm that it still" + " applies.";
       case DROPPED_WHEN_CLOSED ->
           "Add “even when closed: yes”, or name the outcomes that it follows in “after”.";
-      case NOTHING_FOLLOWS -> "Add a step that follows it, or add “counts as”.";
+      case GAP -> d.argument(1) + " A draft cannot be sent until this is fixed.";
+      case CANNOT_START -> "Start a different type of review, or go on to steps of this one.";
       case REFERRER_DECIDES ->
           "Add the same case details to the decision’s questions, so that those who decide answer them.";
       case NEVER_ASKED -> "Ask for it in the referral or in a step.";

@@ -87,12 +87,8 @@ final class FrameworkErrorMessages {
       case REVIEW_DAY_PASSED ->
           "The framework was due for review by " + a + ". That date has passed.";
       case DROPPED_WHEN_CLOSED -> "“" + a + "” will not be asked for, because " + b + ".";
-      case NOTHING_FOLLOWS ->
-          "No step follows “"
-              + a
-              + "” and it does not say what it counts as, unlike other options of “"
-              + b
-              + "”.";
+      case GAP -> d.argument(0);
+      case CANNOT_START -> a + ", because " + b + ".";
       case REFERRER_DECIDES ->
           "The referrer can rule out “" + a + "”, because only the referral asks " + b + ".";
       case NEVER_ASKED -> "No question asks for “" + a + "”, but " + b + " depends on it.";

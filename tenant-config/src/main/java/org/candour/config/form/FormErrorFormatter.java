@@ -33,7 +33,6 @@ public final class FormErrorFormatter {
               Kind.QUORUM_NOT_SAID, "Set a quorum, or confirm that your documents do not set one."),
           Map.entry(Kind.NAMED_BY_WORDS, "Select it from the list."),
           Map.entry(Kind.UNREACHABLE, "Change the steps it follows, so that a case can reach it."),
-          Map.entry(Kind.NOTHING_FOLLOWS, "Add a step that follows it, or say what it counts as."),
           Map.entry(
               Kind.DROPPED_WHEN_CLOSED,
               "Keep it when the review ends, or make it follow only the other outcomes."),

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
@@ -42,18 +41,8 @@ final class PublicationCheck implements SemanticChecks.Check {
 
   private static Stream<String> answers(ReviewType type) {
     return Stream.concat(
-        type.steps().stream().flatMap(PublicationCheck::outcomes),
+        type.steps().stream().flatMap(StepTraversal::outcomes),
         type.questions().flatMap(field -> field.options().stream()).map(Option::id));
-  }
-
-  private static Stream<String> outcomes(Step step) {
-    if (step instanceof Step.Obligation duty) {
-      return duty.answers().stream().map(Option::id);
-    }
-    return (step instanceof Step.Decision decision
-            ? decision.options()
-            : ((Step.Endorsement) step).options())
-        .stream().map(DecisionOption::id);
   }
 
   private static SemanticChecks.Violation unknown(String path, String kind, String id) {

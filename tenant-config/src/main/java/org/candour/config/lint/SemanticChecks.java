@@ -20,7 +20,7 @@ public final class SemanticChecks {
           new RulesOutCheck(),
           new EndorsementSilenceCheck(),
           new ReopenAndCloseCheck(),
-          new DroppedStepCheck(),
+          new OutcomeCheck(),
           new BlindStepCheck(),
           new SeparationOfDutiesCheck(),
           new MeetingModeReasonCheck(),

@@ -8,9 +8,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepMatcher;
 import org.candour.domain.pathway.TimeLimit;
@@ -45,12 +47,7 @@ final class StepTraversal {
 
   /** Returns the ids of a step's options, outcomes or answers. */
   static Stream<String> outcomes(Step step) {
-    if (step instanceof Step.Decision decision) {
-      return decision.options().stream().map(o -> o.id());
-    }
-    return step instanceof Step.Endorsement endorsement
-        ? endorsement.outcomes().stream().map(o -> o.id())
-        : ((Step.Obligation) step).answers().stream().map(o -> o.id());
+    return StepGraph.outcomes(step).stream().map(Option::id);
   }
 
   /**

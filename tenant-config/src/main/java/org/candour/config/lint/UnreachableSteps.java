@@ -1,14 +1,14 @@
 package org.candour.config.lint;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard.After;
 
 /** Finds the steps of a review type that no case can reach, or that a closing decision drops. */
@@ -44,7 +44,7 @@ public final class UnreachableSteps {
 
   /** Returns whether a step's prerequisites can be met after an earlier step has this outcome. */
   public static boolean follows(ReviewType review, Step step, Step earlier, String outcome) {
-    return new Branch(review, earlier.id(), outcome, new HashMap<>()).includes(step.id());
+    return StepGraph.follows(review, step, earlier, outcome);
   }
 
   static Optional<Finding> dropped(ReviewType review, Step step) {
@@ -95,40 +95,10 @@ public final class UnreachableSteps {
 
   /** Returns the name of one of a step's options or outcomes. */
   public static String label(Step step, String outcome) {
-    if (step instanceof Step.Decision decision) {
-      return decision.option(outcome).map(option -> option.label()).orElse(outcome);
-    }
-    return step instanceof Step.Endorsement endorsement
-        ? endorsement.outcome(outcome).map(option -> option.label()).orElse(outcome)
-        : outcome;
-  }
-
-  /** The steps that still apply once one step has a given outcome, as the engine decides it. */
-  private record Branch(
-      ReviewType review, String decided, String outcome, Map<String, Boolean> known) {
-
-    boolean includes(String id) {
-      Boolean before = known.putIfAbsent(id, true);
-      if (before != null) {
-        return before;
-      }
-      boolean included = review.step(id).map(this::isOpen).orElse(true);
-      known.put(id, included);
-      return included;
-    }
-
-    private boolean isOpen(Step step) {
-      List<After> all = step.guard().after();
-      return Stream.of(all, step.guard().either())
-              .allMatch(ways -> ways.isEmpty() || ways.stream().anyMatch(this::isOpen))
-          && all.stream().allMatch(way -> way.outcomes().isEmpty() || isOpen(way))
-          && (!(step instanceof Step.Endorsement endorsement) || includes(endorsement.of()));
-    }
-
-    private boolean isOpen(After way) {
-      return way.step().equals(decided)
-          ? way.outcomes().isEmpty() || way.outcomes().contains(outcome)
-          : includes(way.step());
-    }
+    return StepGraph.outcomes(step).stream()
+        .filter(option -> option.id().equals(outcome))
+        .map(Option::label)
+        .findFirst()
+        .orElse(outcome);
   }
 }

@@ -91,6 +91,14 @@ public record ReviewPanel(
             .closed()
             .map(closed -> "This review " + closed.displayText())
             .or(() -> review.ended().map(ReviewPanel::done))
+            .or(
+                () ->
+                    review
+                        .heldOpenBy()
+                        .map(
+                            gap ->
+                                gap.problem()
+                                    + " This review stays open until the business unit fixes the policy and moves the case to the new version."))
             .orElse(""),
         ReasonView.of(review.prohibited()),
         view.papers().stream()

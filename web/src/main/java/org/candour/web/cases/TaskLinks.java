@@ -94,6 +94,9 @@ public record TaskLinks(CaseView view) {
       return form(task, "notices");
     }
     StepStatus status = status(task);
+    if (status.step().opens().isPresent()) {
+      return base + Urls.of("reviews", "open", status.step().opens().get());
+    }
     if (status.doneOutside()
         && status.step() instanceof Step.Obligation duty
         && duty.appoints().isPresent()) {

@@ -216,6 +216,7 @@ class CaseOverviewTest {
                         r.namedOn(),
                         Set.of(),
                         List.of(),
+                        Optional.empty(),
                         Optional.empty()))
             .toList();
     return new Assessment(

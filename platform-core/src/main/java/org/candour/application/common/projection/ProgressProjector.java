@@ -76,7 +76,7 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {
-    if (review.steps().stream().allMatch(StepStatus::isDone)) {
+    if (review.isFinished()) {
       return Phase.COMPLETED;
     }
     boolean initial =

@@ -3,7 +3,6 @@ package org.candour.application.meetings.agenda;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,23 +121,31 @@ public record AgendaRaiser(CommandContext context) {
   /** A decision that awaited confirmation counts when it is confirmed. */
   private static boolean isCompleted(
       AgendaItem.Listing listing, Assessment assessment, List<JournalEntry> journal, int appended) {
-    Set<String> reviews =
+    Map<String, ReviewType> reviews =
         assessment.reviews().stream()
             .filter(review -> review.type().id().equals(listing.review()))
-            .map(ReviewStatus::review)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toMap(ReviewStatus::review, ReviewStatus::type));
     return !reviews.isEmpty()
         && completions(listing, reviews, journal)
             > completions(listing, reviews, journal.subList(0, journal.size() - appended));
   }
 
   private static long completions(
-      AgendaItem.Listing listing, Set<String> reviews, List<JournalEntry> journal) {
+      AgendaItem.Listing listing, Map<String, ReviewType> reviews, List<JournalEntry> journal) {
     return Journal.of(journal)
         .active()
         .flatMap(entry -> completion(entry.event()).stream())
-        .filter(done -> reviews.contains(done.review()) && done.step().equals(listing.step()))
-        .filter(done -> listing.outcome().isEmpty() || listing.outcome().equals(done.outcome()))
+        .filter(done -> done.step().equals(listing.step()))
+        .filter(
+            done ->
+                Optional.ofNullable(reviews.get(done.review()))
+                    .flatMap(type -> type.step(done.step()))
+                    .filter(
+                        step ->
+                            listing.outcome().isEmpty()
+                                ? !step.goesBack(done.outcome().orElse(""))
+                                : listing.outcome().equals(done.outcome()))
+                    .isPresent())
         .count();
   }
 

@@ -52,9 +52,11 @@ public final class FullReviews {
       // Its decision was reopened, which does not undo the publication.
       return true;
     }
+    if (review.route().followsOn()) {
+      return isOfFollowOnType(review) || !canDecideOn(review, ReviewConcepts.FULL_OUTCOMES);
+    }
     return isOfFollowOnType(review)
-        && (review.route().followsOn()
-            || reported(review).isPresent()
+        && (reported(review).isPresent()
             || framework.pathway(review.type()).filter(FullReviews::needsNoDecision).isPresent());
   }
 

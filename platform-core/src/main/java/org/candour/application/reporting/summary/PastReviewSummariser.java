@@ -85,6 +85,7 @@ public record PastReviewSummariser(PartnershipData data) {
   public static List<DecisionOption> outcomes(ReviewType type) {
     return ReviewOutcome.mainDecisions(type).stream()
         .flatMap(decision -> decision.options().stream())
+        .filter(option -> !option.goesBack())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package org.candour.application.work.home;
 
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import org.candour.application.policy.SetupTaskState;
 import org.candour.application.policy.VersionService;
 import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -33,6 +35,7 @@ record AdministrationTasks(
             ownAddress(),
             from(HomeList.RETURNED_DRAFTS, this::returnedDraft),
             withdrawnChanges(),
+            gaps(),
             ambiguousQuestions(),
             from(HomeList.SETUP_TASKS, this::setup),
             from(HomeList.FAILED_MESSAGES, this::failedMessages))
@@ -130,6 +133,21 @@ record AdministrationTasks(
                         + " was withdrawn. This still includes its changes, from "
                         + LondonTime.format(changes.from()),
                     "/policy/proposals/" + changes.version(),
+                    Timing.WAITING));
+  }
+
+  private Stream<ListedTask> gaps() {
+    List<Framework> versions = request.data().history().versions();
+    return versions.get(versions.size() - 1).gaps().stream()
+        .filter(gap -> request.caller().inBusinessUnit())
+        .limit(1)
+        .map(
+            gap ->
+                new ListedTask(
+                    Kind.POLICY,
+                    "Fix your policy so that no review ends with work owed",
+                    gap.problem(),
+                    "/policy/draft/checks",
                     Timing.WAITING));
   }
 

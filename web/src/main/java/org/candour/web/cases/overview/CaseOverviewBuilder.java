@@ -123,7 +123,7 @@ public record CaseOverviewBuilder(
                     review ->
                         review.due().stream()
                             .noneMatch(d -> d.state() == StepDeadline.State.OVERDUE))
-                .thenComparing(review -> review.steps().stream().allMatch(StepStatus::isDone)))
+                .thenComparing(ReviewStatus::isFinished))
         .orElseThrow();
   }
 
@@ -180,9 +180,7 @@ public record CaseOverviewBuilder(
             ? List.of()
             : awaited(all).stream().toList(),
         rows.stream().limit(1).toList(),
-        all.isEmpty()
-            && view().reads(review.review())
-            && review.steps().stream().allMatch(StepStatus::isDone),
+        all.isEmpty() && view().reads(review.review()) && review.isFinished(),
         rows.stream().skip(1).toList(),
         (int) all.stream().filter(shown -> shown.own() && shown.task().rank().queued()).count(),
         new WaitingRows(view(), background, returns).of(waiting));

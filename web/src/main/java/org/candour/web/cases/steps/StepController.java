@@ -36,6 +36,7 @@ import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.AgencyReturn;
@@ -131,6 +132,14 @@ public class StepController extends AbstractController {
     }
     if (!act.equals(DO)) {
       return Optional.empty();
+    }
+    Optional<String> opens =
+        view.assessment()
+            .review(review)
+            .flatMap(found -> found.type().step(step))
+            .flatMap(Step::opens);
+    if (opens.isPresent()) {
+      return Optional.of(caseUrl(view) + Urls.of("reviews", "open", opens.get()));
     }
     if (!manual) {
       if (isPublishedByRelease(view)) {
