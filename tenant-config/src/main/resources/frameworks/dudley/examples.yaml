@@ -835,7 +835,7 @@ examples:
       - { when: { at: 2026-04-24, decide: sar-decision, option: sar }, then: { marked: { late: none }, steps: { family-told: open, terms-of-reference: open, reviewers-commissioned: open, referrer-told: open } } }
       - { when: { at: 2026-04-27, decide: sar-decision, option: sar }, then: { marked: { late: [DU-H-10] } } }
       - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told: open, terms-of-reference: open, reviewers-commissioned: open, panel-meets: open } } }
-      - { when: { decide: sar-decision, option: other-steps }, then: { steps: { family-told: not asked, terms-of-reference: not asked, reviewers-commissioned: not asked, panel-meets: not asked, referrer-told: open } } }
+      - { when: { decide: sar-decision, option: other-steps }, then: { steps: { other-steps-taken: open, family-told: not asked, terms-of-reference: not asked, reviewers-commissioned: not asked, panel-meets: not asked, referrer-told: open } } }
       - { when: { decide: sar-decision, option: no-review }, then: { steps: { reviewers-commissioned: not asked, first-meeting: not asked, imrs-asked: not asked, draft-report: not asked } } }
       - { when: { decide: sar-decision, option: sar, by: sar-panel-chair }, then: { refused: [DU-I-04] } }
       - { when: { decide: sar-decision, option: sar, without: reasons }, then: { refused: [DU-I-04] } }

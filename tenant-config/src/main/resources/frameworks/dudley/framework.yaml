@@ -13,6 +13,7 @@ changes: >-
   Every referral for a review starts with what happened. A child's referral names the safeguarding lead who agreed it, in one question.
   A scoping return asks about the facts and the agency's involvement in one question.
   The report takes the facts of the case from the referral.
+  If the Independent Chair decides on other steps, the case stays open until they are taken.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -1173,6 +1174,15 @@ reviews:
             level: refuse
           which-steps: { name: What other steps will be taken?, takes: text, for: other-steps, rule: DU-I-04 }
           nominee-tells-family: { for: [sar, discretionary-sar] }
+      other-steps-taken:
+        duty: Other steps taken
+        task: Take the other steps that were agreed
+        done: Other steps taken
+        who: business-manager
+        stage: Review
+        after: [{ sar-decision: other-steps }]
+        rule: DU-I-04
+        set by case: The framework does not set a deadline.
       referrer-told:
         duty: Referrer notified of the outcome
         task: Notify the referrer of the outcome

@@ -390,6 +390,18 @@ reviews:
         rule: NA-C-12
         tells: national-panel
         set by case: Immediately. No number of days is specified.
+      other-learning-held:
+        duty: Alternative learning review completed
+        task: Complete the alternative learning review
+        done: Alternative learning review completed
+        who: business-manager
+        stage: Review
+        after: [{ decision: other-learning }]
+        rule: SP-G-04
+        says: A case stays open until its alternative learning review is complete.
+        cites: Suggested practice
+        level: remind
+        set by case: The policy does not set a deadline.
       reviewer-appointed:
         duty: Reviewer appointed
         task: Appoint a reviewer

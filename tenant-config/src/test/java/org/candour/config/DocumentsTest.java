@@ -7,13 +7,19 @@ import static org.candour.config.DraftingCase.decided;
 import static org.candour.config.DraftingCase.done;
 
 import java.util.Map;
+import java.util.Optional;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.PolicyGap;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DocumentsTest {
   private final DraftingCase review = new DraftingCase();
@@ -44,22 +50,40 @@ class DocumentsTest {
         .containsExactly("That step does not ask for this document.");
   }
 
-  @Test
-  void a_later_version_is_not_approved_until_it_is_signed_off_too() {
-    review.readyToWrite().attach("aa").attach("bb").does("manager", done("write", PLAIN));
-    assertThat(review.approved()).isEmpty();
+  /** A check before the sign-off, whether or not its question names the report. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "report: { name: Report, takes: document, signs off: write }",
+        "report-2: { name: Report, takes: document }"
+      })
+  void a_later_version_is_not_approved_until_every_sign_off_is_given_again(String question) {
+    String steps =
+        DraftingCase.STEPS.replace("after: [write]", "after: [check]")
+            + "      check: { decision: Check, who: manager, after: [write], rule: NS-G-01, if they disagree: not set,"
+            + " options: { ok: Fine, amend: { name: Sent back, reopens: write } }, asks: { "
+            + question
+            + " } }\n"
+            + "      publish: { duty: Published, who: manager, after: [sign], rule: NS-G-01, publishes: { as: review, document: report } }\n";
+    JournalEvent checked =
+        new DecisionEvent.DecisionMade(
+            "r1", "check", "ok", Map.of(), Optional.empty(), Optional.empty());
+    DraftingCase twice = new DraftingCase(steps).readyToWrite().attach("aa").attach("bb");
+    twice.does("manager", done("write", PLAIN)).does("manager", checked);
+    assertThat(twice.approved()).isEmpty();
+    assertThat(PolicyGap.in(twice.review().type())).hasSize(question.contains("signs off") ? 0 : 1);
 
-    review.does("director", decided("agreed", Map.of())).attach("cc");
-
-    assertThat(review.approved()).contains("bb");
-    assertThat(review.assessment().findings())
+    twice.does("director", decided("agreed", Map.of())).attach("cc");
+    twice.does("director", decided("agreed", version(3)));
+    assertThat(twice.approved()).contains("bb");
+    assertThat(twice.assessment().findings())
         .extracting(finding -> finding.reason().message())
         .containsExactly(
             "Version 3 of “Report” is not signed off. Version 2 remains the approved one.");
 
-    review.does("director", decided("agreed", version(3)));
-    assertThat(review.approved()).contains("cc");
-    assertThat(review.assessment().findings()).isEmpty();
+    twice.does("manager", checked);
+    assertThat(twice.approved()).contains("cc");
+    assertThat(twice.assessment().findings()).isEmpty();
   }
 
   @Test

@@ -73,8 +73,12 @@ final class DraftingCase {
   private boolean olderClient;
 
   DraftingCase() {
+    this(STEPS);
+  }
+
+  DraftingCase(String steps) {
     Framework framework =
-        new SmallFramework(SmallFramework.SOUND + STEPS).read().framework().orElseThrow();
+        new SmallFramework(SmallFramework.SOUND + steps).read().framework().orElseThrow();
     file =
         new CaseFile(
             JournalSubject.ofCase("case"),

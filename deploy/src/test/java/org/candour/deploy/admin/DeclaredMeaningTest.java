@@ -22,7 +22,7 @@ class DeclaredMeaningTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 12, 21);
   private static final String FACT = "enw: { name: Enw, takes: short text";
 
-  private static int toDeclare(PolicyEditingFixture office) {
+  private static int tasks(PolicyEditingFixture office, String start) {
     return (int)
         office
             .casework()
@@ -32,7 +32,7 @@ class DeclaredMeaningTest {
             .tasks()
             .rows()
             .stream()
-            .filter(task -> task.name().startsWith("Confirm the meaning of"))
+            .filter(task -> task.name().startsWith(start))
             .count();
   }
 
@@ -53,9 +53,13 @@ class DeclaredMeaningTest {
       throws Exception {
     try (InstallationFixture own = InstallationFixture.create()) {
       PolicyEditingFixture office = PolicyEditingFixture.begunEarlier(own, "northshire");
-      assertThat(toDeclare(office)).isZero();
+      assertThat(tasks(office, "Confirm the meaning of")).isZero();
+      assertThat(tasks(office, "Fix your policy")).isOne();
+      assertThat(PolicyEditingFixture.refused(office.sent(office.renamed(), TODAY)))
+          .contains("leads to no work");
       office.approved(
-          office.changed(ANN, office.begun(1), "\nfacts:\n", "$0  " + FACT + " }\n"), TODAY);
+          office.changed(ANN, office.begunWithoutGap(), "\nfacts:\n", "$0  " + FACT + " }\n"),
+          TODAY);
       Map<String, Value> facts =
           Map.of(
               "enw",
@@ -73,7 +77,8 @@ class DeclaredMeaningTest {
                   new ReferralCommand.Refer("rapid-review", "council", facts, Map.of()),
                   CommandOptions.now()));
 
-      assertThat(toDeclare(office)).isEqualTo(1);
+      assertThat(tasks(office, "Confirm the meaning of")).isEqualTo(1);
+      assertThat(tasks(office, "Fix your policy")).isZero();
       assertThat(listedSubject(office)).isEmpty();
 
       DraftView declared =
@@ -82,7 +87,7 @@ class DeclaredMeaningTest {
       new PreviousRelease(own.store()).assertBlocks(() -> office.sent(declared, TODAY.plusDays(1)));
       office.approved(declared, TODAY.plusDays(1));
 
-      assertThat(toDeclare(office)).isZero();
+      assertThat(tasks(office, "Confirm the meaning of")).isZero();
       assertThat(listedSubject(office)).isEqualTo("Carys Puw");
     }
   }

@@ -167,6 +167,15 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
     return begun(new PolicyDraftCommand.BeginDraft(Optional.of(version), Optional.empty()));
   }
 
+  /** Ann starts a draft of the template of release 1.0.0, and closes the gap in it. */
+  DraftView begunWithoutGap() {
+    return changed(
+        ANN,
+        begun(inForce()),
+        "Alternative learning review, counts as: learning-review",
+        "Other learning, counts as: other-action");
+  }
+
   /** Replaces text in the draft as this person and returns the result. */
   DraftView changed(PersonId person, DraftView draft, String original, String replacement) {
     return draft(

@@ -33,7 +33,7 @@ class RollingUpgradeTest {
       DraftView draft =
           office.changed(
               ANN,
-              office.begun(office.inForce()),
+              office.begunWithoutGap(),
               "\nfacts:\n",
               "$0  known-as: { name: Known as, takes: short text, means: name of the subject }\n");
 

@@ -3,6 +3,7 @@ package org.candour.domain.pathway;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -45,7 +46,8 @@ public record PolicyGap(Step step, Optional<String> option, String problem, Stri
               : "Have it go on to the review’s steps, instead of ending the review or going back.";
     } else if (decision.recommends()
         && !option.goesBack()
-        && after(type, decision, option).allMatch(Step.Obligation.class::isInstance)) {
+        && !reachesDecision(type, decision, option)
+        && decision.options().stream().anyMatch(other -> reachesDecision(type, decision, other))) {
       problem = "is only a recommendation, but no decision follows it.";
       remedy = "Add a decision after it, or have it go back.";
     } else {
@@ -74,6 +76,11 @@ public record PolicyGap(Step step, Optional<String> option, String problem, Stri
                         .anyMatch(other -> after(type, decision, other).noneMatch(step::equals)));
   }
 
+  /** A recommendation that never reaches one is for a decision maker outside the review. */
+  private static boolean reachesDecision(ReviewType type, Step decision, DecisionOption option) {
+    return !after(type, decision, option).allMatch(Step.Obligation.class::isInstance);
+  }
+
   private static boolean isAlwaysReviewWork(Step step) {
     return step.opens().isPresent()
         || step.signsOffDocument()
@@ -94,6 +101,10 @@ public record PolicyGap(Step step, Optional<String> option, String problem, Stri
         .flatMap(
             document ->
                 document.undeclaredSignOffs().stream()
+                    .filter(
+                        step ->
+                            document.signOffs().isEmpty()
+                                || step.questions().stream().anyMatch(PathwayQuestion::isUpload))
                     .map(
                         step ->
                             new PolicyGap(

@@ -143,6 +143,7 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
   /**
    * Returns the decisions on the way to publication that act as its sign-off without {@code signs
    * off}: they can send it back, or ask for a document under another id when nothing signs it off.
+   * A body that receives it after sign-off is not one.
    */
   public List<Step> undeclaredSignOffs() {
     List<Step> publishing =
@@ -160,6 +161,10 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
             .filter(gate -> type.precedes(step.id(), gate.id()))
             .filter(
                 gate -> publishing.stream().anyMatch(later -> type.precedes(gate.id(), later.id())))
+            .filter(
+                gate ->
+                    signOffs().stream()
+                        .noneMatch(signOff -> type.precedes(signOff.id(), gate.id())))
             .filter(
                 gate ->
                     canSendBack(gate)

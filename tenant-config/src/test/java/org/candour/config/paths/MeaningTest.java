@@ -354,7 +354,8 @@ class MeaningTest {
     String policy =
         policy(FACTS, Fact::declared)
             + "      decide: { decision: Penderfyniad, who: manager, rule: NS-G-01, if they disagree: not set,"
-            + " options: { ie: { name: Adolygiad, counts as: statutory-review%s }, na: { name: Dim, closes: yes } } }";
+            + " options: { ie: { name: Adolygiad, counts as: statutory-review%s }, na: { name: Dim, closes: yes } } }\n"
+            + "      hold: { duty: Cynnal, who: manager, rule: NS-G-01, after: [{ decide: ie }] }";
 
     assertThat(ListsCase.read(policy.formatted("")).warnings())
         .extracting(FrameworkError::kind)

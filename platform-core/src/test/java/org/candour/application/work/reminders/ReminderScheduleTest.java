@@ -164,7 +164,8 @@ class ReminderScheduleTest {
           .filter(
               item ->
                   item.subject()
-                      .matches(".*(your return|information request|Return what you hold).*"))
+                      .matches(
+                          ".*(your return|information request|Return what you hold).* \\(.+-\\d+\\)"))
           .forEach(item -> all.add(mail.person() + ": " + item.kind()));
       outbox.markSent(mail);
       next = outbox.next(db.here());

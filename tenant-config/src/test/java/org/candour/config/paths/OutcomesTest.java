@@ -1,0 +1,175 @@
+package org.candour.config.paths;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("Each outcome says what happens next")
+class OutcomesTest {
+  private static final String POLICY =
+      """
+      partnership: northshire
+      name: Northshire
+      version: 1
+      in force from: 2026-01-01
+      changes: The first version.
+      documents: { Handbook: Northshire Handbook }
+      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      tags: { business-unit: the business unit }
+      agencies: { council: { name: Northshire Council } }
+      posts: { manager: { name: Manager, is: business-unit } }
+      reviews:
+        appraisal:
+          name: Appraisal
+          concept: rapid review
+          rule: NS-G-01
+          says: Cases are appraised.
+          cites: Handbook
+          level: refuse
+          referral: { rule: NS-G-01 }
+          steps:
+            gather: { duty: Facts gathered, who: manager, rule: NS-G-01 }
+            decide:
+              decision: What next
+              who: manager
+              rule: NS-G-02
+              says: It is decided promptly.
+              cites: Handbook
+              level: remind
+              within: 2 weeks
+              of: gather
+              options:
+                none: { name: No review, counts as: no-further-action }
+                defer: { name: Defer, reopens: gather }
+                start: { name: Start a review, counts as: learning-review }
+                theme: { name: Thematic review, %s }
+              if they disagree: not set
+            open: { duty: Review opened, who: manager, after: [{ decide: start }], rule: NS-G-01, done by opening: thematic }
+        thematic:
+          name: Thematic
+          concept: local review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            write: { duty: Written up, who: manager, rule: NS-G-01 }
+      """;
+  private static final String SOUND = POLICY.formatted("counts as: other-action");
+  private static final ReviewEvent OPENING =
+      new ReviewEvent.ReviewOpened("review-2", "thematic", "council", Map.of());
+
+  private static FrameworkReadResult read(String policy) {
+    return new FrameworkReader().read(policy.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static CaseDriver gathered(String policy) {
+    assertThat(read(policy).frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
+    CaseDriver c = CaseDriver.of(read(policy).framework().orElseThrow()).post("manager");
+    return c.by("manager")
+        .refers("appraisal", "council", Map.of(), Map.of())
+        .does(c.done("gather"));
+  }
+
+  @Test
+  void a_case_deferred_three_times_stays_undecided_and_keeps_its_deadline() {
+    CaseDriver c = gathered(SOUND);
+    for (String day : new String[] {"2026-03-09", "2026-03-23", "2026-04-07"}) {
+      c.on(day).does(c.decides("decide", "defer", Map.of())).does(c.done("gather"));
+      assertThat(c.step("decide").state()).isEqualTo(State.OPEN);
+      assertThat(c.due("NS-G-02")).isEqualTo("2026-03-16");
+    }
+    c.does(c.decides("decide", "none", Map.of()));
+
+    ReviewSummary summary = summaries(c)[0];
+    assertThat(summary.decision().orElseThrow().label()).isEqualTo("No review");
+    assertThat(summary.limit().orElseThrow().onTime()).contains(false);
+    assertThat(c.assessment().concluded()).isTrue();
+  }
+
+  @Test
+  void a_review_ends_when_the_one_that_it_starts_is_opened_unless_that_was_a_mistake() {
+    CaseDriver c = gathered(SOUND);
+    c.does(c.decides("decide", "start", Map.of()));
+    assertThat(c.refused(c.done("open"))).contains("is completed by opening the review");
+    assertThat(c.review().ended()).isEmpty();
+
+    c.on("2026-03-04").does(OPENING);
+    assertThat(c.review().ended()).isPresent();
+    assertThat(summaries(c))
+        .extracting(ReviewSummary::countsAsReferral)
+        .containsExactly(true, false);
+
+    c.does(
+        new ReviewEvent.ReviewSetAside(
+            "review-2", Optional.empty(), Map.of("reason", CaseDriver.text("Wrong case."))));
+    assertThat(c.step("open").state()).isEqualTo(State.OPEN);
+    assertThat(summaries(c)[0].route().handedOver()).isEmpty();
+  }
+
+  @Test
+  void a_review_that_is_already_open_completes_the_task_and_remains_a_referral() {
+    CaseDriver c = gathered(SOUND).does(OPENING).on("2026-03-04");
+    c.does(c.decides("decide", "start", Map.of()));
+
+    assertThat(c.review().ended().orElseThrow().when().day()).isEqualTo("2026-03-04");
+    assertThat(summaries(c))
+        .extracting(ReviewSummary::countsAsReferral)
+        .containsExactly(true, true);
+  }
+
+  @Test
+  void two_reviews_cannot_start_each_other() {
+    assertThat(
+            read(SOUND.replace("Written up,", "Written up, done by opening: appraisal,"))
+                .frameworkErrors())
+        .extracting(FrameworkError::message)
+        .contains("“Appraisal” cannot start “Thematic”, because that leads back to it.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"counts as: learning-review", "counts as: learning-review, closes: yes"})
+  void a_review_with_no_work_after_it_is_a_gap_that_keeps_the_case_open(String option) {
+    String policy = POLICY.formatted(option);
+    assertThat(read(SOUND).warnings()).isEmpty();
+    assertThat(read(policy).warnings())
+        .extracting(FrameworkError::kind)
+        .containsExactly(FrameworkError.Kind.GAP);
+
+    CaseDriver c = gathered(policy);
+    c.does(c.decides("decide", "theme", Map.of()));
+    assertThat(c.assessment().concluded()).isFalse();
+    assertThat(summaries(c)[0].ended()).isEmpty();
+
+    assertThat(c.does(OPENING).review().ended()).isPresent();
+  }
+
+  @Test
+  void a_recommendation_that_no_decision_follows_is_a_gap() {
+    assertThat(
+            read(SOUND.replace(
+                    "decision: What next", "decision: What next\n        recommends: yes"))
+                .warnings())
+        .extracting(FrameworkError::message)
+        .contains(
+            "In “Appraisal”, the outcome “No review” of “What next” is only a recommendation, but no decision follows it.");
+  }
+
+  private static ReviewSummary[] summaries(CaseDriver c) {
+    return new CaseSummariser(c.caseFile(), c.assessment())
+        .summarise("case")
+        .reviews()
+        .toArray(ReviewSummary[]::new);
+  }
+}
