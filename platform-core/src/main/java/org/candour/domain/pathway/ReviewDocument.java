@@ -146,6 +146,14 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
    * A body that receives it after sign-off is not one.
    */
   public List<Step> undeclaredSignOffs() {
+    return type.derivedFromSteps(Undeclared.class, () -> new Undeclared(new ConcurrentHashMap<>()))
+        .byDocument()
+        .computeIfAbsent(id(), id -> searchUndeclared());
+  }
+
+  private record Undeclared(Map<String, List<Step>> byDocument) {}
+
+  private List<Step> searchUndeclared() {
     List<Step> publishing =
         type.steps().stream()
             .filter(

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Set;
@@ -145,7 +146,11 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
   }
 
   <T> T derived(Class<T> kind, Supplier<T> derivation) {
-    return kind.cast(derived.computeIfAbsent(kind, unused -> derivation.get()));
+    // One derivation may use another, which computeIfAbsent does not allow.
+    if (!derived.containsKey(kind)) {
+      derived.putIfAbsent(kind, derivation.get());
+    }
+    return kind.cast(Objects.requireNonNull(derived.get(kind)));
   }
 
   private Set<String> collectSuccessors(String step) {

@@ -157,10 +157,12 @@ class OutcomesTest {
 
   @Test
   void a_recommendation_that_no_decision_follows_is_a_gap() {
-    assertThat(
-            read(SOUND.replace(
-                    "decision: What next", "decision: What next\n        recommends: yes"))
-                .warnings())
+    String policy =
+        SOUND
+            .replace("decision: What next", "decision: What next\n        recommends: yes")
+            .replace("duty: Review opened", "decision: Confirm, options: { ok: Agreed }")
+            .replace("done by opening: thematic", "if they disagree: not set");
+    assertThat(read(policy).warnings())
         .extracting(FrameworkError::message)
         .contains(
             "In “Appraisal”, the outcome “No review” of “What next” is only a recommendation, but no decision follows it.");
