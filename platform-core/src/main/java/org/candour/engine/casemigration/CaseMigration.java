@@ -43,7 +43,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   }
 
   private static boolean isOpen(ReviewStatus review) {
-    return review.steps().stream().anyMatch(step -> !step.isDone());
+    return !review.isFinished();
   }
 
   /** Returns the reasons that block the migration, regardless of the caller. */
