@@ -52,6 +52,14 @@ public record FirstLimit(
         .orElseGet(() -> new ClockScale(start, due, unit, length, calendar).position(day));
   }
 
+  /** Such as "9 working days". Part of a month is not a month, so months are given in days. */
+  public String usedText(LocalDate day, WorkingCalendar calendar) {
+    return unit == StatutoryClock.Unit.MONTH
+        ? Plural.count(
+            Math.max(0, ChronoUnit.DAYS.between(start, met.map(Met::day).orElse(day))), "day")
+        : text(usedBy(day, calendar));
+  }
+
   /** Returns the limit as it was at the end of a day. */
   public FirstLimit asAt(LocalDate day) {
     return new FirstLimit(start, due, unit, length, met.filter(when -> !when.day().isAfter(day)));
@@ -59,7 +67,11 @@ public record FirstLimit(
 
   /** Such as "15 working days". */
   public String lengthText() {
-    return Plural.count(length, unit.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    return text(length);
+  }
+
+  private String text(int count) {
+    return Plural.count(count, unit.name().toLowerCase(Locale.ROOT).replace('_', ' '));
   }
 
   /** Returns the steps that must be completed within a type's limit. */

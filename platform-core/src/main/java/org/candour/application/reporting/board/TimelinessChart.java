@@ -1,5 +1,6 @@
 package org.candour.application.reporting.board;
 
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -90,7 +91,8 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
             new DotPlot(
                 lanes,
                 units.size() == 1
-                    ? Sentence.capitalise(units.get(0)) + "s taken"
+                    ? Sentence.capitalise(units.get(0))
+                        + (units.contains("month") ? "s taken, rounded up" : "s taken")
                     : "Time taken, in the units of each limit")),
         List.of("Review", "Time taken", "Its limit", "Result"),
         met.stream().map(this::cells).toList(),
@@ -103,9 +105,9 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
         reader.canSee(row.review())
             ? reader.forDisplay(row.review()).reference()
             : "A review that you cannot open",
-        Plural.count(used(row), unitOf(limit))
+        limit.usedText(lastDay(row), calendar)
             + (limit.met().isEmpty() && row.review().isRunning() ? " so far" : ""),
-        Plural.count(limit.length(), unitOf(limit)),
+        limit.lengthText(),
         RESULTS.get(isLate(row) ? 1 : 0));
   }
 
@@ -142,7 +144,11 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
   }
 
   private int used(CountedRow row) {
-    return limit(row).usedBy(row.review().ended().orElse(figures.day()), calendar);
+    return limit(row).usedBy(lastDay(row), calendar);
+  }
+
+  private LocalDate lastDay(CountedRow row) {
+    return row.review().ended().orElse(figures.day());
   }
 
   private static boolean isLate(CountedRow row) {
