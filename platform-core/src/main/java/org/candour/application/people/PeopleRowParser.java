@@ -18,6 +18,7 @@ import org.candour.application.common.imports.RowStatus;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -89,8 +90,8 @@ final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>
         namedAgency
             .or(() -> roles.stream().flatMap(role -> role.owner().stream()).findFirst())
             .or(() -> row.value(PeopleTarget.AGENCY))
-            .or(() -> row.reject("Select their agency or organisation."))
-            .orElse("");
+            .or(() -> independent(row, roles))
+            .orElse(Appointment.NO_AGENCY);
     Optional<PersonId> known = plan.withAddress(address);
     List<InvitePerson> listed = new ArrayList<>();
     for (AppointableRole role : roles) {
@@ -105,6 +106,16 @@ final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>
               name, address, telephone, agency, holding, from, until, answers, target.handOver()));
     }
     return listed;
+  }
+
+  /** Accepts a row without an agency only if none of its roles needs one. */
+  private Optional<String> independent(ImportRow row, List<AppointableRole> roles) {
+    Framework newest = target.choices().on(LocalDate.MAX);
+    if (!roles.stream().allMatch(role -> role.fixed().filter(newest::allowsNoAgency).isPresent())) {
+      return row.reject("Select their agency or organisation.");
+    }
+    row.note("They have no agency, so they will be added as independent.");
+    return Optional.of(Appointment.NO_AGENCY);
   }
 
   /** Returns the roles that the person does not have yet. */

@@ -15,7 +15,7 @@ public record SeatOffer(Seat seat, AttendanceClass as, Appointment by) {
       Set<String> posts, MeetingMode mode, String shownAs, Register register) {
     return new Attendee(
         by.person(),
-        Optional.of(by.agency()),
+        Optional.of(by.agency()).filter(agency -> !agency.equals(Appointment.NO_AGENCY)),
         register.tagsOf(by.agency()),
         posts,
         Optional.of(seat.id()),

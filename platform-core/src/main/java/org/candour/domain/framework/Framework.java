@@ -475,6 +475,21 @@ public record Framework(
     return Optional.ofNullable(bodies().get(id)).map(Constitution::body);
   }
 
+  /** Returns whether a role can be held for no agency, as an independent chair's is. */
+  public boolean allowsNoAgency(Holding holding) {
+    if (holding instanceof HoldsPost held) {
+      return register()
+          .post(held.post())
+          .filter(post -> post.agency().isEmpty() && !post.inEvery() && !post.inBusinessUnit())
+          .isPresent();
+    }
+    return holding instanceof HoldsSeat held
+        && body(held.body())
+            .flatMap(body -> body.seat(held.seat()))
+            .filter(seat -> seat.agency().isEmpty())
+            .isPresent();
+  }
+
   /** Returns the context needed to resolve who may act for an owner. */
   public Owner.ResolutionContext seats(Appointments appointments, Facts facts) {
     Map<String, Body> plain = PartsById.of(bodies()).derived("plain", this::plainBodies);

@@ -54,7 +54,11 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
   }
 
   private void validateAgency() {
-    if (!(proposed().holding() instanceof HoldsReviewRole)
+    boolean independent =
+        proposed().agency().equals(Appointment.NO_AGENCY)
+            && framework().allowsNoAgency(proposed().holding());
+    if (!independent
+        && !(proposed().holding() instanceof HoldsReviewRole)
         && !framework().agencies().containsKey(proposed().agency())) {
       result.addViolation(unknown("agency"));
     }

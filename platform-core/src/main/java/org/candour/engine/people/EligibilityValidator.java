@@ -134,6 +134,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
     return Stream.concat(
             nomination.appointments().heldBy(proposed.person(), proposed.from()).stream(),
             Stream.of(proposed))
+        .filter(held -> !held.agency().equals(Appointment.NO_AGENCY))
         .filter(held -> !nomination.framework().register().isOutsidePartnership(held.agency()))
         .anyMatch(held -> !nomination.framework().register().isPerReview(held.holding()));
   }

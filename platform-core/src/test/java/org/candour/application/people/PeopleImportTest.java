@@ -174,6 +174,7 @@ class PeopleImportTest {
             List.of("Ann Carter|ann@x.org|police", "already in the partnership"),
             List.of("Cy|cy@x,org|icb", "is not one email address"),
             List.of("Cy||icb", "Enter their work email address"),
+            List.of("Cy|cy@x.org||Agency contact", "Select their agency"),
             List.of("Cy|cy@x.org|Coastguard", "not one of your agencies"),
             List.of("Cy|cy@x.org|icb|Agency contact; Manager", "“Manager” does not name one role"),
             List.of("Cy|cy@x.org|icb|Agency contact; Lay member|no", "It is given to Bo Li"),
@@ -190,6 +191,20 @@ class PeopleImportTest {
     assertThat(leftOut(result))
         .zipSatisfy(cases, (message, each) -> assertThat(message).contains(each.get(1)));
     assertThat(unit.roster().people()).hasSize(2);
+  }
+
+  @Test
+  void needs_no_agency_for_an_independent_role(TestStore db) throws Exception {
+    Unit unit = Unit.on(db);
+
+    unit.accept("di", unit.save("Di Ash|di@x.org||Lay member|no").links().get(0));
+
+    assertThat(
+            unit.roster()
+                .appointments()
+                .heldBy(new PersonId("di"), LondonTime.dayOf(TestStore.NOW)))
+        .extracting(Appointment::agency)
+        .containsExactly(Appointment.NO_AGENCY);
   }
 
   @Test
