@@ -45,7 +45,7 @@ class RetentionIT extends BrowserTest {
     v.answer("rule-level", "refuse");
     screenshot(page, "retention-policy-form");
     v.press("Save");
-    v.assertShows("is kept for 1 month after it ended");
+    v.assertShows("Your change has been saved");
     v.open("/sandbox");
     v.press("Try your draft in a new practice area");
     v.assertShows("Choose who to act as");

@@ -210,7 +210,7 @@ final class CanaryRoutes {
       case "contents" -> List.of("reviews", "actions");
       case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");
-      case "spot" -> List.of(path.contains("/build/") ? "bodies" : "changes");
+      case "spot" -> List.of(path.contains("/build/") ? "bodies" : "name");
       case "table" -> List.of("deadlines");
       case "duty" -> List.of("yearly-report");
       case "problem" -> List.of("refused");

@@ -634,13 +634,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("what", "policy");
     all.put("part", "");
     all.put("chapter", "bodies");
-    all.put("spot", "changes");
+    all.put("spot", "name");
     all.put("draft/build:spot", "bodies");
     all.put("draft/overview:table", "deadlines");
     all.put("policy/draft:back", "overview/panels");
     all.put("draft/build:follows", "");
     all.put("draft/build:precedes", "");
     all.put("at", "changes");
+    all.put("draft/part:at", "name");
     all.put("q", "days");
     all.put("saved", "2");
     all.put("add", "");

@@ -58,7 +58,7 @@ record ChairInputs(SourceInputs source, PolicyNode panel) {
 
   String hint() {
     return isSetElsewhere()
-        ? " The chair is set under “All settings”. Selecting a member to chair replaces that setting."
+        ? " The chair is set under “Rotating or conditional chair”. Selecting a member to chair replaces that setting."
         : "";
   }
 

@@ -189,7 +189,7 @@ public final class PathwayStepForm extends BuilderForm {
                 Widget.BOXES, AFTER, "Which steps must be completed first?", order.linksFor(id))
             .withHint(
                 step.has(StepOrder.AFTER_ONE_OF)
-                    ? "It also waits for one of several steps, which you can change under “All settings”."
+                    ? "It also waits for one of several steps, which you can change in the text editor."
                     : "If you select none, it starts as soon as the case is referred."));
     if (id.isEmpty() && !order.steps().keys().isEmpty()) {
       inputs.add(

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.FormField.Kind;
-import org.candour.config.prose.PolicyClause;
-import org.candour.config.prose.PolicyStatement;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
@@ -20,8 +18,8 @@ import org.candour.config.tree.PolicyPath;
  */
 public record EditTarget(EditorKind editor, String at, String part, String focus) {
 
-  /** Matches sections that hold more than their own sentence says: posts and escalation levels. */
-  private static final String COMPOSITE_SECTIONS = "posts\\..*|.*\\.rungs\\[\\d+]";
+  /** The schema definition that has only a rule's keys. */
+  private static final String RULE = "rule";
 
   /** The kind of editor. */
   public enum EditorKind {
@@ -33,8 +31,8 @@ public record EditTarget(EditorKind editor, String at, String part, String focus
     CASES,
     /** A single named text, such as a shared name. */
     WORD,
-    /** No form; it can only be edited as YAML. */
-    TEXT_ONLY
+    /** No generated form. It is changed in a builder or as text. */
+    ELSEWHERE
   }
 
   /**
@@ -43,22 +41,38 @@ public record EditTarget(EditorKind editor, String at, String part, String focus
    */
   public static EditTarget of(EditablePolicy policy, String at, String rule) {
     PolicyPath path = PolicyPath.of(at);
-    if (InlineTimeLimit.isAt(path)) {
-      return form(path.parent(), FormFieldFactory.LIMIT);
+    if (KeyGroup.RULE_DEFINITION.contains(path.key()) && policy.ruleAt(path.parent()).isPresent()) {
+      return new EditTarget(EditorKind.FORM, path.parent().text(), RULE, path.key());
     }
     PolicyNode schema = FrameworkSchema.at(path);
     KeySchema key = KeySchema.of(schema);
-    return switch (schema.exists() ? key.kind() : Kind.TEXT_ONLY) {
-      case TEXT_ONLY -> new EditTarget(EditorKind.TEXT_ONLY, at, "", "");
+    if (key.kind() == Kind.PARTS && !rule.isEmpty()) {
+      return inCollection(policy, path, rule);
+    }
+    if (!schema.exists() || PolicySetting.containing(path).isEmpty()) {
+      return elsewhere(path);
+    }
+    return switch (key.kind()) {
+      case TEXT_ONLY -> elsewhere(path);
       case CASES -> new EditTarget(EditorKind.CASES, at, "", "");
-      case PARTS -> inCollection(policy, path, key.part().orElseThrow(), rule);
-      case PART -> form(path, key.part().orElseThrow());
+      case PARTS -> new EditTarget(EditorKind.LIST, at, key.part().orElseThrow(), "");
+      case PART -> section(path);
       default -> forKey(path, key);
     };
   }
 
-  private static EditTarget form(PolicyPath section, String part) {
-    return new EditTarget(EditorKind.FORM, section.text(), part, "");
+  /** Returns the form of the section at a path or, if that is a collection, of one member. */
+  public static EditTarget section(PolicyPath at) {
+    if (PolicySetting.containing(at).isEmpty()) {
+      return elsewhere(at);
+    }
+    Optional<String> part = KeySchema.at(at).part();
+    return new EditTarget(
+        part.isPresent() ? EditorKind.FORM : EditorKind.WORD, at.text(), part.orElse(""), "");
+  }
+
+  private static EditTarget elsewhere(PolicyPath at) {
+    return new EditTarget(EditorKind.ELSEWHERE, at.text(), "", "");
   }
 
   /** A single key is edited on the form of its section. */
@@ -75,102 +89,29 @@ public record EditTarget(EditorKind editor, String at, String part, String focus
     return new EditTarget(EditorKind.FORM, section.text(), part.get(), at.key());
   }
 
-  /**
-   * Finds the sections that carry the rule. For {@code asks}, also looks under {@code must
-   * contain}.
-   */
+  /** Finds the sections at a path that carry the rule, or else the section that defines it. */
   private static List<PolicyPath> carrying(EditablePolicy policy, PolicyPath at, String rule) {
-    List<PolicyPath> all = policy.pathsWithRule(rule);
-    List<PolicyPath> inside = all.stream().filter(path -> path.isWithin(at)).toList();
-    if (!inside.isEmpty()) {
-      return inside;
-    }
-    if (at.parent().isRoot()) {
-      return policy.ruleDefinitionPath(rule).stream().toList();
-    }
-    PolicyPath contents = at.parent().child("must contain");
-    return at.endsWith("asks")
-        ? all.stream().filter(path -> path.isWithin(contents)).toList()
-        : List.of();
+    List<PolicyPath> inside =
+        policy.pathsWithRule(rule).stream().filter(path -> path.isWithin(at)).toList();
+    return inside.isEmpty() && at.parent().isRoot()
+        ? policy.ruleDefinitionPath(rule).stream().toList()
+        : inside;
   }
 
   /** Targets the only member of a collection that carries the rule, otherwise the list. */
-  private static EditTarget inCollection(
-      EditablePolicy policy, PolicyPath at, String part, String rule) {
-    EditTarget list = new EditTarget(EditorKind.LIST, at.text(), part, "");
-    List<PolicyPath> carrying = rule.isEmpty() ? List.of() : carrying(policy, at, rule);
+  private static EditTarget inCollection(EditablePolicy policy, PolicyPath at, String rule) {
+    List<PolicyPath> carrying = carrying(policy, at, rule);
     if (carrying.size() == 1) {
-      PolicyPath member = carrying.get(0);
-      return KeySchema.at(member).part().map(name -> form(member, name)).orElse(list);
+      return section(carrying.get(0));
     }
-    boolean inline = at.endsWith("limits") && isInlineLimitOnly(policy.at(at.parent()), rule);
-    return inline ? form(at.parent(), FormFieldFactory.LIMIT) : list;
+    // A time limit without a rule of its own is the step's deadline, which its builder sets.
+    return carrying.isEmpty() && at.endsWith("limits") ? elsewhere(at) : of(policy, at.text(), "");
   }
 
-  /**
-   * Returns whether only the inline limit can be meant, because there is no list of limits or each
-   * listed limit has its own rule.
-   */
-  private static boolean isInlineLimitOnly(PolicyNode step, String rule) {
-    boolean inline =
-        step.keys().stream()
-            .anyMatch(
-                key ->
-                    KeyGroup.TIME_LIMIT_SHAPES.contains(key)
-                        && !KeyGroup.WEEKDAY_LIMITS.contains(key));
-    boolean othersHaveOwnRules =
-        step.get("rule").is(rule)
-            && step.items("limits").stream().allMatch(limit -> limit.has("rule"));
-    return inline && (!step.has("limits") || othersHaveOwnRules);
-  }
-
-  /**
-   * Returns the path of the section to delete when the sentence is removed. Empty if the sentence
-   * covers only one aspect of a section, or several sections; those are edited in the form or the
-   * list.
-   */
-  public static Optional<String> removablePath(
-      EditablePolicy policy, PolicyClause clause, PolicyStatement statement) {
-    String rule = clause.rule().id().value();
-    EditTarget target = of(policy, statement.at(), rule);
-    Optional<String> whole =
-        target.part.equals(FormFieldFactory.LIMIT)
-            ? target
-                .inlineLimitPath(policy) // Only the limit is removed; the step remains.
-                .filter(path -> policy.at(target.at).get("rule").is(rule))
-            : Optional.of(target.at)
-                .filter(path -> target.editor == EditorKind.FORM && target.focus.isEmpty())
-                .filter(
-                    path -> !path.matches(COMPOSITE_SECTIONS) && policy.isCollectionMember(path));
-    return whole.filter(
-        at ->
-            clause.statements().stream()
-                .filter(other -> other.at().equals(statement.at()) && mentions(policy, at, other))
-                .findFirst() // Later sentences only add detail to the first.
-                .filter(statement::equals)
-                .isPresent());
-  }
-
-  /** Returns whether the sentence mentions the section by name; true if it has no name. */
-  private static boolean mentions(EditablePolicy policy, String at, PolicyStatement statement) {
-    return SectionNames.title(policy.at(at))
-        .map(
-            name ->
-                statement.topic().equals(name)
-                    || statement.lines().anyMatch(line -> line.contains(name)))
-        .orElse(true);
-  }
-
-  /** Returns the path that identifies this target without a rule, if it is a step's own limit. */
-  public Optional<String> inlineLimitPath(EditablePolicy policy) {
-    return part.equals(FormFieldFactory.LIMIT)
-        ? InlineTimeLimit.pathIn(policy, PolicyPath.of(at)).map(PolicyPath::text)
-        : Optional.empty();
-  }
-
-  /** Returns whether there is a form, so that the user need not edit YAML. */
-  public boolean hasForm() {
-    return editor != EditorKind.TEXT_ONLY;
+  /** Returns whether the form has the focused key alone, because a builder owns the rest. */
+  public boolean isOneKey() {
+    return !focus.isEmpty()
+        && (part.equals(RULE) || PolicySetting.containing(PolicyPath.of(at)).isEmpty());
   }
 
   /** Returns the path whose form fixes an error. A missing part has a form of its own. */

@@ -91,14 +91,6 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
     return alone || (has(path) && !path.parent().isRoot() && isCollection(path.parent()));
   }
 
-  /** Returns the path of the last child of {@code at} that the older text does not have. */
-  public Optional<String> lastAddedPath(String at, EditablePolicy older) {
-    return paths().stream()
-        .filter(path -> path.parent().text().equals(at) && !older.has(path))
-        .reduce((previous, next) -> next)
-        .map(PolicyPath::text);
-  }
-
   private static boolean isCollection(PolicyPath path) {
     return KeySchema.at(path).kind() == FormField.Kind.PARTS;
   }
@@ -131,17 +123,10 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
   /** Returns how a message refers to the node at a path: by its quoted name, or by its kind. */
   public String describe(String at) {
     PolicyPath path = PolicyPath.of(at);
-    if (InlineTimeLimit.isAt(path)) {
-      return describeKind(FormFieldFactory.LIMIT);
-    }
     return SectionNames.name(at(path))
         .map(name -> "“" + name + "”")
-        .or(() -> KeySchema.at(path).part().map(EditablePolicy::describeKind))
+        .or(() -> SectionNames.kindAt(path).map(kind -> kind.replaceFirst("^an? ", "this ")))
         .orElse("this");
-  }
-
-  private static String describeKind(String part) {
-    return "this " + PolicySectionActions.nameWithArticle(part).replaceFirst("^an? ", "");
   }
 
   /** Returns the partnership's source documents, by the names that rules cite. */

@@ -10,7 +10,7 @@ import org.candour.config.form.FormField.Kind;
 record FieldOptions(PolicySectionForm form) {
 
   private static final Set<String> YES_BY_DEFAULT = Set.of("personal", "counts", "votes");
-  private static final Set<Kind> REFERENCES = Set.of(Kind.NAME, Kind.NAMES, Kind.STEPS);
+  private static final Set<Kind> REFERENCES = Set.of(Kind.NAME, Kind.NAMES);
 
   /** Leaves out the fields that have their own page, and optional ones with nothing to offer. */
   List<FormField> resolve(List<FormField> fields) {
@@ -37,7 +37,6 @@ record FieldOptions(PolicySectionForm form) {
     ReferenceOptions references = form.policy().lexicon();
     return switch (field.kind()) {
       case NAME, NAMES -> references.options(field.binding().references(), form.at(), form.value());
-      case STEPS -> references.stepsWithAnswers(form.at(), form.value());
       case WORDS -> field.options();
       case WORD -> clearable(field, field.options(), "Not set");
       case YES_NO -> clearable(field, PolicyFormOption.YES_OR_NO, defaultLabel(field.key()));

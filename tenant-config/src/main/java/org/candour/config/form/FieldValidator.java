@@ -1,7 +1,6 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.parser.InformalInputNormaliser;
 import org.candour.config.tree.PolicyPath;
 
 /**
@@ -31,7 +29,7 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
   /** The form field for each key of a rule. */
   private static final Map<String, String> RULE_FIELDS =
       Map.of(
-          "rule", RuleForm.SAME,
+          "rule", RuleForm.SAYS,
           "says", RuleForm.SAYS,
           "cites", RuleForm.DOCUMENT,
           "level", RuleForm.LEVEL,
@@ -57,7 +55,7 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
   }
 
   /** Returns the errors that the submission would introduce into the policy. */
-  static List<FieldValidator> all(PolicySectionForm form, PolicyFormSubmission submission) {
+  private static List<FieldValidator> all(PolicySectionForm form, PolicyFormSubmission submission) {
     List<YamlEdit> edits = form.edits(submission);
     if (edits.isEmpty()) {
       return List.of();
@@ -83,25 +81,6 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
         .readUnvalidated(yaml, unread)
         .map(FrameworkReader.UnvalidatedFramework::frameworkErrors)
         .orElseGet(unread::all);
-  }
-
-  /** Converts informal input, such as "six", to the policy's notation if that makes it valid. */
-  static PolicyFormSubmission normalise(PolicySectionForm form, PolicyFormSubmission submission) {
-    Map<String, String> meant = new HashMap<>();
-    for (FieldValidator fieldValidator : all(form, submission)) {
-      String typed = submission.text(fieldValidator.field());
-      String other = InformalInputNormaliser.normaliseCount(typed);
-      if (fieldValidator.error().kind() == Kind.BAD_VALUE && !other.equals(typed)) {
-        meant.put(fieldValidator.field(), other);
-      }
-    }
-    if (meant.isEmpty()) {
-      return submission;
-    }
-    PolicyFormSubmission other =
-        name -> meant.containsKey(name) ? List.of(meant.get(name)) : submission.all(name);
-    all(form, other).forEach(still -> meant.remove(still.field()));
-    return other;
   }
 
   /**

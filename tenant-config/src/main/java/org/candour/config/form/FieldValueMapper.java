@@ -1,6 +1,5 @@
 package org.candour.config.form;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +21,8 @@ final class FieldValueMapper {
     return switch (field.kind()) {
       case AMOUNT -> amount(value.text());
       case LABELS -> value.children().stream().map(SectionNames::label).toList();
-      case STEPS -> steps(value).toList();
       case LINES, NAMES, WORDS -> texts(value).toList();
-      default ->
-          List.of(
-              value
-                  .findText("answer")
-                  .map(question -> DueDateVariants.ANSWER + question)
-                  .orElse(text(value)));
+      default -> List.of(text(value));
     };
   }
 
@@ -78,16 +71,6 @@ final class FieldValueMapper {
     return number + " " + (singular ? unit.substring(0, unit.length() - 1) : unit);
   }
 
-  private static Stream<String> steps(PolicyNode value) {
-    if (value.isList()) {
-      return value.items().stream().flatMap(FieldValueMapper::steps);
-    }
-    return value.isText()
-        ? Stream.of(value.text())
-        : value.children().stream()
-            .flatMap(step -> texts(step).map(outcome -> step.key() + "=" + outcome));
-  }
-
   /**
    * Returns the document value for a submitted field; empty if it was left blank. An unchanged
    * field keeps its previous value exactly.
@@ -105,13 +88,9 @@ final class FieldValueMapper {
         switch (field.kind()) {
           case AMOUNT -> formatAmount(submitted.get(0), submitted.get(1));
           case LABELS -> labels(submitted, before);
-          case STEPS -> outcomes(submitted);
+
           case LINES, NAMES, WORDS ->
               submitted.size() == 1 && !before.isList() ? submitted.get(0) : submitted;
-          case NAME ->
-              field.key().equals("by") && submitted.get(0).startsWith(DueDateVariants.ANSWER)
-                  ? Map.of("answer", submitted.get(0).substring(DueDateVariants.ANSWER.length()))
-                  : submitted.get(0);
           default -> submitted.get(0);
         });
   }
@@ -126,7 +105,7 @@ final class FieldValueMapper {
               .filter(l -> !l.isEmpty())
               .distinct()
               .toList();
-      case NAMES, WORDS, STEPS ->
+      case NAMES, WORDS ->
           submission.all(field.name()).stream().filter(value -> !value.isBlank()).toList();
       case AMOUNT ->
           submission.text(field.name()).isEmpty()
@@ -154,28 +133,6 @@ final class FieldValueMapper {
           id.isEmpty() || all.containsKey(id) ? PolicyIdGenerator.of(label, all.keySet()) : id,
           label);
     }
-    return all;
-  }
-
-  /**
-   * Groups the selections into steps with their required outcomes. A step with none selected
-   * accepts any outcome.
-   */
-  private static List<Object> outcomes(List<String> submitted) {
-    Map<String, List<String>> steps = new LinkedHashMap<>();
-    for (String selection : submitted) {
-      int cut = selection.indexOf('=');
-      List<String> stepOutcomes =
-          steps.computeIfAbsent(
-              cut < 0 ? selection : selection.substring(0, cut), s -> new ArrayList<>());
-      if (cut >= 0) {
-        stepOutcomes.add(selection.substring(cut + 1));
-      }
-    }
-    List<Object> all = new ArrayList<>();
-    steps.forEach(
-        (step, stepOutcomes) ->
-            all.add(stepOutcomes.isEmpty() ? step : Map.of(step, List.copyOf(stepOutcomes))));
     return all;
   }
 }

@@ -23,7 +23,7 @@ public final class FormErrorFormatter {
           Map.entry(Kind.NAME_TWICE, "Remove one of them and add it again."),
           Map.entry(
               Kind.RULE_TWICE,
-              "If they are different rules, give one of them a new number. If they are the"
+              "If they are different rules, give one a new number in the text editor. If they are the"
                   + " same rule, use the same wording in both places."),
           Map.entry(
               Kind.ONLY_TEXT,

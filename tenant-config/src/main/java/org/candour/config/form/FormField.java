@@ -65,8 +65,7 @@ public record FormField(
     DAY,
     /** A number of hours, days, weeks or months. */
     AMOUNT,
-    /** Steps, each with optional required outcomes. */
-    STEPS,
+
     /** A choice between variants, each with its own fields. */
     WHICH,
     /** A condition on cases, edited on its own page. */
@@ -79,7 +78,7 @@ public record FormField(
     TEXT_ONLY;
 
     public boolean isOnSeparatePage() {
-      return this == CASES || this == PART || this == PARTS || this == TEXT_ONLY;
+      return this == CASES || this == PART || this == PARTS;
     }
   }
 

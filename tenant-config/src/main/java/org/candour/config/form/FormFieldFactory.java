@@ -27,8 +27,6 @@ import org.candour.domain.rule.Sentence;
  * @param needsRule whether a rule is required
  */
 record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
-  /** The schema definition of a step's inline time limit, which has its own form. */
-  static final String LIMIT = "limit keys";
 
   private static final int MAX_RADIOS = 8;
   private static final String RULE = "rule keys";
@@ -65,15 +63,19 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       Map<String, FormField> fields = new LinkedHashMap<>();
       read(FrameworkSchema.definition(part), "", fields);
       return new FormFieldFactory(
-          fields.values().stream().map(DueDateVariants::expand).toList(),
-          seen.contains(RULE),
-          requiredKeys.contains("rule"));
+          List.copyOf(fields.values()), seen.contains(RULE), requiredKeys.contains("rule"));
+    }
+
+    private static boolean hasField(PolicyNode property) {
+      return property.has("title")
+          && KeySchema.of(property).kind() != Kind.TEXT_ONLY
+          && !PolicySetting.KEYS_WITHOUT_FIELD.contains(property.key());
     }
 
     private void read(PolicyNode schema, String prefix, Map<String, FormField> into) {
       requiredKeys.addAll(schema.texts("required"));
       for (PolicyNode property : schema.get("properties").children()) {
-        if (property.has("description")) {
+        if (hasField(property)) {
           into.putIfAbsent(property.key(), field(property.key(), property, prefix));
         }
       }
@@ -104,10 +106,8 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       }
       if (first.isEmpty()) {
         Set<String> before = Set.copyOf(requiredKeys);
-        schema
-            .findMapping("then")
-            .filter(then -> !FrameworkSchema.ref(then).equals(Optional.of(LIMIT)))
-            .ifPresent(then -> read(then, prefix, into));
+        schema.findMapping("then").ifPresent(then -> read(then, prefix, into));
+
         schema.findMapping("else").ifPresent(other -> read(other, prefix, into));
         if (schema.get("if").has("properties")) {
           into.replaceAll(
@@ -215,8 +215,8 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
 
     private FormField field(String key, PolicyNode schema, String prefix) {
       KeySchema keySchema = KeySchema.of(schema);
-      Kind kind = schema.has("title") ? keySchema.kind() : Kind.TEXT_ONLY;
-      String label = schema.findText("title").orElse(SectionNames.humanise(key));
+      Kind kind = keySchema.kind();
+      String label = schema.text("title");
       List<PolicyFormOption> keywords =
           keySchema.words().stream()
               .map(word -> new PolicyFormOption(word, Sentence.capitalise(word), ""))
@@ -236,7 +236,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       return switch (kind) {
         case LINES, LABELS -> Widget.LINES;
         case YES_NO, WORD -> keywords > MAX_RADIOS ? Widget.SELECT : Widget.RADIOS;
-        case WORDS, NAMES, STEPS -> Widget.BOXES;
+        case WORDS, NAMES -> Widget.BOXES;
         case NAME -> Widget.SELECT;
         case DAY -> Widget.DAY;
         case AMOUNT -> Widget.AMOUNT;

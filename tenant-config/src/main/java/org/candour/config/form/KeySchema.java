@@ -87,7 +87,7 @@ record KeySchema(Kind kind, Optional<String> part, List<String> plain, List<Stri
 
     private static boolean isPart(String name) {
       return !name.equals("test of facts")
-          && !Set.of("text", "yes or no", "day").contains(name)
+          && !Set.of("text", "yes or no", "day", "answered date").contains(name)
           && !AMOUNTS.contains(name);
     }
 
@@ -113,9 +113,7 @@ record KeySchema(Kind kind, Optional<String> part, List<String> plain, List<Stri
       if (refs.stream().allMatch(AMOUNTS::contains) && !refs.isEmpty()) {
         return Kind.AMOUNT;
       }
-      if (named && several) {
-        return Kind.STEPS;
-      }
+
       if (named) {
         return refs.contains("text") ? Kind.LABELS : Kind.TEXT_ONLY;
       }

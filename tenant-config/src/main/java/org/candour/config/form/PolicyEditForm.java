@@ -13,7 +13,7 @@ public sealed interface PolicyEditForm permits PolicySectionForm, ConditionForm,
   /** Returns the initial field values. */
   Map<String, List<String>> currentValues();
 
-  /** Converts informal input, such as "six", to the policy's notation. */
+  /** Supplies what the user may leave out, such as the wording of a new rule. */
   default PolicyFormSubmission normalise(PolicyFormSubmission submission) {
     return submission;
   }
@@ -28,10 +28,13 @@ public sealed interface PolicyEditForm permits PolicySectionForm, ConditionForm,
   static PolicyEditForm of(EditablePolicy policy, EditTarget target, boolean adding) {
     return switch (target.editor()) {
       case CASES -> ConditionForm.of(policy, target.at());
-      case FORM ->
-          adding
-              ? PolicySectionForm.adding(policy, target.at(), target.part())
-              : PolicySectionForm.of(policy, target.at(), target.part());
+      case FORM -> {
+        PolicySectionForm form =
+            adding
+                ? PolicySectionForm.adding(policy, target.at(), target.part())
+                : PolicySectionForm.of(policy, target.at(), target.part());
+        yield target.isOneKey() ? form.only(target.focus()) : form;
+      }
       default -> new NamedTextForm(policy, PolicyPath.of(target.at()), adding);
     };
   }

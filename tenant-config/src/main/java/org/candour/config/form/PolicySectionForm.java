@@ -36,8 +36,7 @@ public record PolicySectionForm(
   public static final String REQUIRED = "required";
 
   /** For each section that can be written as a single text, the key that the text sets. */
-  private static final Map<String, String> SHORTHAND_KEYS =
-      Map.of("option", "name", "what a step must contain", "name", "chair", "post");
+  private static final Map<String, String> SHORTHAND_KEYS = Map.of("chair", "post");
 
   private static final Set<String> UNSET_KEYWORDS = Set.of("not set", "none");
 
@@ -55,6 +54,7 @@ public record PolicySectionForm(
       EditablePolicy policy, String at, String part, boolean adding, PolicyNode value) {
     FormFieldFactory fieldFactory = FormFieldFactory.of(part);
     boolean fact = part.equals("question") && !adding && !value.has("name");
+    boolean ofParent = adding && startsRuledSection(policy, PolicyPath.of(at));
     List<String> ofQuestion =
         fact
             ? FormFieldFactory.of("field keys").all().stream().map(FormField::name).toList()
@@ -67,18 +67,26 @@ public record PolicySectionForm(
         value,
         fieldFactory.all().stream()
             .filter(formField -> !ofQuestion.contains(formField.name()))
-            .filter(
-                formField ->
-                    !at.isEmpty()
-                        || formField.kind()
-                            != Kind.LABELS) // At the root these are edited as separate lists.
             .toList(),
         Optional.of(
                 RuleForm.of(
                     policy,
                     adding ? PolicyPath.ROOT : PolicyPath.of(at),
-                    fieldFactory.needsRule() && !SHORTHAND_KEYS.containsKey(part)))
-            .filter(ruleForm -> fieldFactory.ruled() || part.equals(FormFieldFactory.LIMIT)));
+                    ofParent || (fieldFactory.needsRule() && !SHORTHAND_KEYS.containsKey(part))))
+            .filter(ruleForm -> ofParent || fieldFactory.ruled()));
+  }
+
+  /** Returns whether the first item of a list also creates the section around it, and its rule. */
+  private static boolean startsRuledSection(EditablePolicy policy, PolicyPath list) {
+    return !policy.has(list.parent())
+        && !list.parent().isRoot()
+        && FrameworkSchema.requires(list.parent(), "rule");
+  }
+
+  /** Returns the form with the section's rule and one key. Saving it keeps the other keys. */
+  PolicySectionForm only(String key) {
+    List<FormField> own = fields.stream().filter(field -> field.key().equals(key)).toList();
+    return new PolicySectionForm(policy, at, part, adding, value, own, rule);
   }
 
   /** Returns the section's entries, expanding the single-text shorthand. */
@@ -106,7 +114,7 @@ public record PolicySectionForm(
       shown.put(REQUIRED, List.of(value.has("rule") ? "yes" : "no"));
     }
     currentValues(fields, shown);
-    return QuorumInputMapper.toFormValues(this, shown);
+    return shown;
   }
 
   private void currentValues(List<FormField> formFields, Map<String, List<String>> shown) {
@@ -114,13 +122,7 @@ public record PolicySectionForm(
       if (field.kind() == Kind.WHICH) {
         currentBranch(field, value)
             .ifPresent(branch -> shown.put(field.name(), List.of(branch.key())));
-        field.branches().stream()
-            .filter(
-                branch ->
-                    !DueDateVariants.isVariant(branch)
-                        || !value.has("by")
-                        || DueDateVariants.matches(branch, value))
-            .forEach(branch -> currentValues(branch.fields(), shown));
+        field.branches().forEach(branch -> currentValues(branch.fields(), shown));
       } else if (!field.kind().isOnSeparatePage() && value.has(field.key())) {
         shown.putAll(FieldValueMapper.fields(field, value.get(field.key())));
       }
@@ -129,19 +131,12 @@ public record PolicySectionForm(
 
   @Override
   public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
-    PolicyFormSubmission converted = QuorumInputMapper.toPolicyValues(this, submission);
-    List<PolicyFieldError> errors =
-        new ArrayList<>(new SectionFormValidator(this, converted).validate());
-    errors.addAll(QuorumInputMapper.validate(this, converted));
-    return errors;
+    return new SectionFormValidator(this, submission).validate();
   }
 
   @Override
   public PolicyFormSubmission normalise(PolicyFormSubmission submission) {
-    PolicyFormSubmission converted = QuorumInputMapper.toPolicyValues(this, submission);
-    return RuleDefaults.withSentence(
-        this,
-        validate(converted).isEmpty() ? converted : FieldValidator.normalise(this, converted));
+    return RuleDefaults.withSentence(this, submission);
   }
 
   /**
@@ -183,32 +178,6 @@ public record PolicySectionForm(
         .map(keyword -> policy.layout().editToSet(path, keyword));
   }
 
-  /** Adds the parts that a new section must have but that its form does not ask for. */
-  private void addRequiredParts(PolicyNode now) {
-    if (part.equals("body")) {
-      KeyGroup.BODY_SETTINGS.keys().forEach(key -> now.putIfAbsent(key, "not set"));
-    } else if (part.equals("review") && now.get("rule").isText()) {
-      PolicyNode referral = now.only(List.of("rule"));
-      List<String> subject = policy.factsIdentifyingSubject(now.text("concept"));
-      if (!subject.isEmpty() && !now.get("matter").is("yes")) {
-        referral.put("facts", subject);
-      }
-      now.putIfAbsent("referral", referral);
-    } else if (part.equals("option")) {
-      OptionRestriction.inherit(policy.at(at), now);
-    }
-  }
-
-  /** Returns the path to delete to remove the whole section; empty if it cannot be removed. */
-  public Optional<String> removable() {
-    if (adding) {
-      return Optional.empty();
-    }
-    return part.equals(FormFieldFactory.LIMIT)
-        ? InlineTimeLimit.pathIn(policy, at).map(PolicyPath::text)
-        : Optional.of(at.text()).filter(policy::isCollectionMember);
-  }
-
   /** Returns the key that the single-text shorthand sets; empty if there is none. */
   String shorthandKey() {
     return SHORTHAND_KEYS.getOrDefault(part, "");
@@ -224,13 +193,12 @@ public record PolicySectionForm(
   public static Optional<Branch> currentBranch(FormField which, PolicyNode value) {
     List<Branch> all = which.branches();
     Optional<Branch> selected =
-        all.stream().skip(1).filter(branch -> DueDateVariants.matches(branch, value)).findFirst();
+        all.stream().skip(1).filter(branch -> value.has(branch.key())).findFirst();
     return selected.isPresent() || !value.hasKeys() ? selected : Optional.of(all.get(0));
   }
 
   @Override
-  public List<YamlEdit> edits(PolicyFormSubmission typed) {
-    PolicyFormSubmission submission = QuorumInputMapper.toPolicyValues(this, typed);
+  public List<YamlEdit> edits(PolicyFormSubmission submission) {
     PolicyNode now = value.copy();
     fill(fields, submission, now);
     List<YamlEdit> edits = new ArrayList<>();
@@ -240,11 +208,10 @@ public record PolicySectionForm(
       edits.addAll(PolicySectionRemoval.keepRuleOf(policy, at));
     } else {
       rule.ifPresent(
-          ruleForm ->
-              applyRule(ruleForm.withSubmitted(own.withDocumentKey()), submission, now, edits));
+          ruleForm -> applyRule(ruleForm.withSubmitted(own.withDocumentKey()), now, edits));
     }
     if (adding) {
-      addRequiredParts(now);
+
       edits.add(added(now));
     } else {
       edits.addAll(0, changed(now));
@@ -297,25 +264,23 @@ public record PolicySectionForm(
     fill(branch.fields(), submission, now);
   }
 
-  private void applyRule(
-      RuleForm ruleForm, PolicyFormSubmission submission, PolicyNode now, List<YamlEdit> edits) {
-    String same = submission.text(RuleForm.SAME);
-    if (!same.isEmpty()) {
-      now.put("rule", same);
-    } else if (ruleForm.id().isEmpty() && ruleForm.hasText()) {
+  private void applyRule(RuleForm ruleForm, PolicyNode now, List<YamlEdit> edits) {
+    if (ruleForm.id().isEmpty() && ruleForm.hasText()) {
       now.put("rule", PolicyIdGenerator.rule(RuleDefaults.series(policy, at), policy.rules()));
       now.putAll(ruleForm.writeTo(PolicyNode.empty()));
     } else if (now.has("says")) {
       ruleForm.writeTo(now);
-      if (!ruleForm.twin().isEmpty() && !submission.text(RuleForm.NUMBER).isEmpty()) {
-        now.put("rule", PolicyIdGenerator.rule(ruleForm.id(), policy.rules()));
-      }
     } else {
       edits.addAll(ruleForm.editsToDefinition(policy, at));
     }
   }
 
   private YamlEdit added(PolicyNode now) {
+    if (startsRuledSection(policy, at)) {
+      List<String> ruleKeys = KeyGroup.RULE_DEFINITION.keys();
+      return setWithParents(
+          at.parent(), now.only(ruleKeys).put(at.key(), List.of(now.copy().remove(ruleKeys))));
+    }
     PolicyNode collection = policy.at(at);
     if (FrameworkSchema.at(at).exists() && !FrameworkSchema.isKeyedById(at)) {
       if (collection.isList()) {
@@ -334,18 +299,6 @@ public record PolicySectionForm(
   private YamlEdit setWithParents(PolicyPath path, Object child) {
     return policy.has(path) || policy.has(path.parent())
         ? policy.layout().editToSet(path, child)
-        : setWithParents(path.parent(), newParent(path.parent()).put(path.key(), child));
-  }
-
-  /** A parent that must have a rule shares the rule of the nearest section above it. */
-  private PolicyNode newParent(PolicyPath path) {
-    PolicyNode parent = PolicyNode.empty();
-    if (FrameworkSchema.requires(path, "rule")) {
-      path.ancestry().stream()
-          .flatMap(above -> policy.ruleAt(above).stream())
-          .findFirst()
-          .ifPresent(id -> parent.put("rule", id));
-    }
-    return parent;
+        : setWithParents(path.parent(), PolicyNode.empty().put(path.key(), child));
   }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.config.form.FormField.Kind;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
@@ -14,7 +13,7 @@ import org.candour.domain.rule.Sentence;
  * The sections in one collection, listed for the user to choose from.
  *
  * @param title the heading
- * @param itemName the name of a new item, such as "a seat"; empty if none can be added
+ * @param itemName the name of a new item, such as "a seat"
  */
 public record PolicySectionList(String title, List<Line> lines, String itemName) {
   private static final int MAX_SUMMARY_LENGTH = 160;
@@ -25,26 +24,19 @@ public record PolicySectionList(String title, List<Line> lines, String itemName)
    * @param sub a short summary of its content
    * @param alone whether it is the only member and so has the collection's own path
    */
-  public record Line(String at, String name, String sub, boolean alone, boolean removable) {}
+  public record Line(String at, String name, String sub, boolean alone) {}
 
   public PolicySectionList {
     lines = List.copyOf(lines);
   }
 
-  /** Lists the sections at a path, or the policy's top-level sections for the root. */
+  /** Lists the sections at a path. */
   public static PolicySectionList of(EditablePolicy policy, String at) {
-    if (at.isEmpty()) {
-      return topLevel();
-    }
+
     PolicyPath path = PolicyPath.of(at);
     PolicyNode schema = FrameworkSchema.at(path);
     PolicyNode collection = policy.at(path);
     List<Line> lines = new ArrayList<>();
-    if (path.endsWith("limits")) {
-      PolicyNode limit = InlineTimeLimit.in(policy.at(path.parent()));
-      InlineTimeLimit.pathIn(policy, path.parent())
-          .ifPresent(own -> lines.add(line(policy, PolicyNode.of(own, limit), "", false)));
-    }
     if (collection.isList()) {
       collection.items().forEach(item -> lines.add(line(policy, item, "", false)));
     } else if (FrameworkSchema.isKeyedById(path)) {
@@ -55,16 +47,7 @@ public record PolicySectionList(String title, List<Line> lines, String itemName)
     return new PolicySectionList(
         schema.findText("title").orElse(SectionNames.humanise(path.key())),
         lines,
-        KeySchema.of(schema).part().map(PolicySectionActions::nameWithArticle).orElse("one more"));
-  }
-
-  private static PolicySectionList topLevel() {
-    List<Line> lines =
-        FormFieldFactory.of("framework").all().stream()
-            .filter(field -> field.primary() && field.kind() != Kind.TEXT_ONLY)
-            .map(field -> new Line(field.key(), field.label(), "", false, false))
-            .toList();
-    return new PolicySectionList("Names and lists", lines, "");
+        SectionNames.kindAt(path).orElse("one more"));
   }
 
   private static Line line(EditablePolicy policy, PolicyNode section, String key, boolean alone) {
@@ -74,8 +57,7 @@ public record PolicySectionList(String title, List<Line> lines, String itemName)
         section.path().text(),
         name.orElse(key.isEmpty() ? summary : SectionNames.humanise(key)),
         name.isEmpty() ? "" : summary,
-        alone,
-        true);
+        alone);
   }
 
   /** Summarises a section, with display names in place of ids. */
@@ -95,15 +77,5 @@ public record PolicySectionList(String title, List<Line> lines, String itemName)
   }
 
   private static final List<String> OMITTED_KEYS =
-      List.of(
-          "name",
-          "duty",
-          "decision",
-          "endorsement",
-          "says",
-          "rule",
-          "cites",
-          "level",
-          "assumed",
-          "personal");
+      List.of("name", "says", "rule", "cites", "level", "assumed", "personal");
 }

@@ -45,8 +45,7 @@ public record PolicySectionRemoval(
         ReviewDependants.reviewAt(PolicyPath.of(at)).map(id -> new ReviewDependants(policy, id));
     List<PolicyPath> dependants =
         review.stream().flatMap(found -> found.sections().stream()).map(PolicyNode::path).toList();
-    List<PolicyPath> removedPaths =
-        new ArrayList<>(InlineTimeLimit.paths(policy, PolicyPath.of(at)));
+    List<PolicyPath> removedPaths = new ArrayList<>(List.of(PolicyPath.of(at)));
     if (review.isPresent()) {
       removedPaths.addAll(dependants);
       removedPaths.addAll(review.get().mentions());

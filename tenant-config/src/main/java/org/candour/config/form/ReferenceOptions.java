@@ -108,20 +108,6 @@ public final class ReferenceOptions {
     return root.get(collection).children().stream();
   }
 
-  /** Returns the questions of a review whose date can be a deadline. */
-  private Stream<PolicyFormOption> dateQuestions(PolicyPath at, PolicyNode part) {
-    List<String> path = at.segments();
-    PolicyNode review = path.size() > 1 ? root.get("reviews").get(path.get(1)) : PolicyNode.MISSING;
-    return Stream.concat(Stream.of(review.get(REFERRAL)), steps(at, part).children().stream())
-        .flatMap(form -> form.get("asks").children().stream())
-        .filter(question -> question.get("takes").is("date") && question.get("personal").is("no"))
-        .map(
-            question ->
-                new PolicyFormOption(
-                    DueDateVariants.ANSWER + question.key(), SectionNames.label(question), ""))
-        .distinct();
-  }
-
   private Stream<PolicyFormOption> ofKind(String kind, PolicyPath at, PolicyNode part) {
     return switch (kind) {
       case "chairs" -> all("bodies", "chair of ", name -> "The chair of the " + name, "Chairs");
@@ -143,9 +129,9 @@ public final class ReferenceOptions {
       case "any agency" -> Stream.of(new PolicyFormOption(kind, "Any of your organisations", ""));
       case "referrer" -> Stream.of(new PolicyFormOption("the referrer", "The referrer", ""));
       case "concepts" -> concepts();
-      case "date questions" -> dateQuestions(at, part);
-      case "dates" -> facts("date");
-      case "numbers" -> facts("number");
+
+      case "dates" -> dates();
+
       case "steps" -> steps(at, part, "", "Steps");
       case "planned" -> steps(at, part, "planned ", "Planned dates of steps");
       case "meetings" ->
@@ -160,12 +146,12 @@ public final class ReferenceOptions {
                   "next meeting in the calendar of ",
                   name -> "The next scheduled meeting of the " + name,
                   "Meetings, whether or not the case is on the agenda"));
-      case "answers" -> answers(at, part);
+      case "answers" -> answers(at);
       case "its answers" -> ownAnswers(at, part);
       case "other questions" -> otherQuestions(at);
       case "facts" -> all(factsAt(at), "", n -> n, "");
       case "business", "seats" -> ofBody(at, kind);
-      case "rules" -> rules();
+
       case "different agencies" ->
           Stream.of(new PolicyFormOption(kind, "From different organisations", ""));
       case "not set" -> Stream.of(new PolicyFormOption("not set", "Not set", ""));
@@ -184,9 +170,9 @@ public final class ReferenceOptions {
                     group));
   }
 
-  private Stream<PolicyFormOption> facts(String takes) {
+  private Stream<PolicyFormOption> dates() {
     return members("facts")
-        .filter(fact -> fact.text("takes").startsWith(takes))
+        .filter(fact -> fact.text("takes").startsWith("date"))
         .map(fact -> new PolicyFormOption(fact.key(), SectionNames.label(fact), "Case details"));
   }
 
@@ -234,45 +220,13 @@ public final class ReferenceOptions {
         .toList();
   }
 
-  /** Returns the possible prerequisites: each step on its own and with each of its outcomes. */
-  public List<PolicyFormOption> stepsWithAnswers(PolicyPath at, PolicyNode part) {
-    List<PolicyFormOption> all = new ArrayList<>();
-    for (PolicyNode step : asDrawn(steps(at, part))) {
-      if (at.endsWith(step.key())) {
-        continue;
-      }
-      String name = SectionNames.label(step);
-      all.add(new PolicyFormOption(step.key(), name + ", with any outcome", name));
-      for (PolicyNode outcome : outcomes(step)) {
-        all.add(
-            new PolicyFormOption(
-                step.key() + "=" + outcome.key(), name + ": " + SectionNames.label(outcome), name));
-      }
-    }
-    return all;
-  }
-
-  /**
-   * Returns the outcomes of the step that contains the section, or of the decision that it
-   * endorses.
-   */
-  private Stream<PolicyFormOption> answers(PolicyPath at, PolicyNode part) {
-    List<String> path = at.segments();
-    int steps = path.get(0).equals("case duties") ? 0 : path.indexOf("steps");
-    if (steps < 0 || path.size() <= steps + 1) {
-      return Stream.empty();
-    }
-    PolicyNode all = steps(at, part);
-    PolicyNode step = all.get(path.get(steps + 1));
-    PolicyNode answered = path.contains("outcomes") ? all.get(step.text("on")) : step;
-    return outcomes(answered).stream().map(PolicyFormOption::of);
-  }
-
-  /** Returns a step's options, answers or outcomes. */
-  private static List<PolicyNode> outcomes(PolicyNode step) {
-    return KeyGroup.STEP_OUTCOMES.keys().stream()
-        .flatMap(key -> step.get(key).children().stream())
-        .toList();
+  /** Returns the outcomes of the step that contains the section. */
+  private Stream<PolicyFormOption> answers(PolicyPath at) {
+    return at.ancestry().stream()
+        .filter(PolicyPath::isStep)
+        .flatMap(step -> KeyGroup.STEP_OUTCOMES.keys().stream().map(root.at(step)::get))
+        .flatMap(outcomes -> outcomes.children().stream())
+        .map(PolicyFormOption::of);
   }
 
   /** Returns the answers of a question, or of the fact that a condition tests. */
@@ -320,15 +274,6 @@ public final class ReferenceOptions {
     return bodies
         .flatMap(body -> body.get(collection).children().stream())
         .map(PolicyFormOption::of);
-  }
-
-  private Stream<PolicyFormOption> rules() {
-    return root.descendants()
-        .filter(section -> section.get("rule").isText() && section.get("says").isText())
-        .map(
-            rule ->
-                new PolicyFormOption(
-                    rule.text("rule"), rule.text("rule") + ". " + rule.text("says"), ""));
   }
 
   /** Returns a value from the document with its ids replaced by display names. */

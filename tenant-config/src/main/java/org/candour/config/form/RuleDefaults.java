@@ -33,7 +33,6 @@ public final class RuleDefaults {
   private static final Map<String, String> LEVEL_BY_SECTION =
       Map.of(
           "limit", "remind",
-          "meeting programme", "remind",
           "standing duty", "remind",
           "reminders", "remind",
           "agenda item", "remind",
@@ -71,8 +70,7 @@ public final class RuleDefaults {
       PolicySectionForm form, PolicyFormSubmission submission) {
     boolean missing =
         form.rule().filter(rule -> rule.id().isEmpty()).isPresent()
-            && submission.text(RuleForm.SAYS).isEmpty()
-            && submission.text(RuleForm.SAME).isEmpty();
+            && submission.text(RuleForm.SAYS).isEmpty();
     if (!missing || !form.needsRule(submission)) {
       return submission;
     }
@@ -91,7 +89,7 @@ public final class RuleDefaults {
         Stream.of(marked.text("name"), form.policy().breadcrumb(form.at()))
             .filter(name -> !name.isEmpty())
             .findFirst()
-            .orElse(Sentence.capitalise(PolicySectionActions.nameWithArticle(form.part())));
+            .orElse(Sentence.capitalise(SectionNames.nameWithArticle(form.part())));
     if (form.part().equals("question")) {
       return mustAnswer(
           marked.text("name").isEmpty()

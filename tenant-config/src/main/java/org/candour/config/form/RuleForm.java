@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 
@@ -16,8 +15,6 @@ import org.candour.config.tree.PolicyPath;
  * @param id the rule id; empty if the section has no rule yet
  * @param needed whether the section requires a rule
  * @param others the number of other sections that share it
- * @param twin the text of a different rule that mistakenly has the same number; empty if there is
- *     none
  */
 public record RuleForm(
     String id,
@@ -28,18 +25,13 @@ public record RuleForm(
     String assumed,
     List<String> setAside,
     boolean needed,
-    int others,
-    String twin) {
+    int others) {
   public static final String SAYS = "rule-says";
   public static final String DOCUMENT = "rule-document";
   public static final String SECTION = "rule-section";
   public static final String LEVEL = "rule-level";
   public static final String ASSUMED = "rule-assumed";
   public static final String ASIDE = "rule-aside";
-  public static final String SAME = "rule-same";
-
-  /** The field that asks for a new number, because another rule has the same one. */
-  public static final String NUMBER = "rule-number";
 
   private static final String RULE = "rule";
 
@@ -60,12 +52,6 @@ public record RuleForm(
                 .filter(section -> section.has("says"))
                 .findFirst()
                 .orElse(PolicyNode.MISSING);
-    List<PolicyNode> twins =
-        carrying.stream()
-            .filter(
-                section ->
-                    section.has("says") && !definitionKeys(section).equals(definitionKeys(stated)))
-            .toList();
     String cites = stated.text("cites");
     int comma = cites.indexOf(',');
     return new RuleForm(
@@ -77,16 +63,7 @@ public record RuleForm(
         stated.text("assumed"),
         stated.texts("set aside by"),
         needed,
-        Math.max(0, carrying.size() - twins.size() - 1),
-        twins.stream().findFirst().map(duplicate -> duplicate.text("says")).orElse(""));
-  }
-
-  /**
-   * Returns only the keys that define the rule. Two definitions with one id must match, or they are
-   * different rules.
-   */
-  private static PolicyNode definitionKeys(PolicyNode section) {
-    return section.only(KeyGroup.RULE_DEFINITION.keys());
+        Math.max(0, carrying.size() - 1));
   }
 
   /** Returns the current field values. */
@@ -117,13 +94,12 @@ public record RuleForm(
         submission.text(ASSUMED),
         submission.all(ASIDE).stream().filter(post -> !post.isBlank()).toList(),
         needed,
-        others,
-        twin);
+        others);
   }
 
   /** Validates the required fields. */
-  List<PolicyFieldError> validate(PolicyFormSubmission submission) {
-    if (!submission.text(SAME).isEmpty() || (!needed && message.isEmpty() && id.isEmpty())) {
+  List<PolicyFieldError> validate() {
+    if (!needed && message.isEmpty() && id.isEmpty()) {
       return List.of();
     }
     List<PolicyFieldError> errors = new ArrayList<>();

@@ -21,9 +21,7 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
    */
   List<PolicyFieldError> validate() {
     List<PolicyFieldError> errors = new ArrayList<>();
-    form.rule()
-        .map(ruleForm -> ruleForm.withSubmitted(sent).validate(sent))
-        .ifPresent(errors::addAll);
+    form.rule().map(ruleForm -> ruleForm.withSubmitted(sent).validate()).ifPresent(errors::addAll);
     validate(form.fields(), errors);
     List<PolicyFieldError> own =
         form.rule()

@@ -2,8 +2,10 @@ package org.candour.config.form;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** The names by which the editor shows the sections of a policy. */
@@ -41,6 +43,17 @@ public final class SectionNames {
         .filter(other -> !other.equals(id))
         .map(other -> nameOf(collection, other))
         .toList();
+  }
+
+  /** Returns the display name of a schema definition, such as "a member". */
+  public static String nameWithArticle(String part) {
+    return Sentence.uncapitalise(
+        FrameworkSchema.definition(part).findText("title").orElse(humanise(part)));
+  }
+
+  /** Returns the kind of section at a path, such as "a member"; empty if it is a single value. */
+  public static Optional<String> kindAt(PolicyPath at) {
+    return KeySchema.at(at).part().map(SectionNames::nameWithArticle);
   }
 
   /** Turns an id into capitalised words. */

@@ -2,7 +2,8 @@
  * Forms for editing the sections of a framework. The published schema defines the fields, and the
  * document supplies the options. May depend on the rest of the module, which must not depend on it.
  *
- * <p>Each sentence of the plain-English policy records the path that it comes from. {@code
+ * <p>{@code PolicySetting} lists the parts that have such a form; {@code config.builder} has the
+ * rest. Each sentence of the plain-English policy records the path that it comes from. {@code
  * EditTarget} maps that path to a form, using the sentence's rule to choose among several parts,
  * and {@code FormFieldFactory} generates the fields. {@code FieldValidator} applies a submitted
  * change to the text and parses it, so an invalid value is never saved. {@code config.edit} then

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The words that people search a policy for, and the words that the policy uses for the same thing.
  */
-public final class SearchSynonyms {
+final class SearchSynonyms {
   private static final List<List<String>> GROUPS =
       List.of(
           List.of(
@@ -33,7 +33,7 @@ public final class SearchSynonyms {
   private SearchSynonyms() {}
 
   /** Returns the position of a word, or of a synonym, in lower-case text; -1 if there is none. */
-  public static int indexIn(String text, String word) {
+  static int indexIn(String text, String word) {
     return text.contains(word)
         ? text.indexOf(word)
         : GROUPS.stream()

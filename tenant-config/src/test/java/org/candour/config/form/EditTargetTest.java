@@ -1,183 +1,129 @@
 package org.candour.config.form;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.candour.config.PolicyShapes;
-import org.candour.config.Sample;
-import org.candour.config.prose.PlainPolicy;
-import org.candour.config.prose.PolicyChapter;
-import org.candour.config.prose.PolicyClause;
-import org.candour.config.prose.PolicyStatement;
+import java.util.Map;
+import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.EditTarget.EditorKind;
 import org.candour.config.tree.PolicyPath;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("sampled")
 class EditTargetTest {
+  private static final String RAPID = "reviews.child-rapid-review";
+  private static final String STEP = RAPID + ".steps.agency-information";
+  private static final EditablePolicy MK = EditablePolicyFixtures.of("mk-together");
 
-  /** Every sentence links to a form, so that no user has to edit YAML. */
-  @Test
-  void everySentenceOfEveryFrameworkCanBeChanged() {
-    List<String> without = new ArrayList<>();
-    EditablePolicyFixtures.frameworks()
-        .forEach(
-            policy -> {
-              for (PolicyClause clause : policy(policy).clauses().toList()) {
-                for (PolicyStatement policyStatement : clause.statements()) {
-                  EditTarget target =
-                      EditTarget.of(policy, policyStatement.at(), clause.rule().id().value());
-                  if (!target.hasForm() || !isEditable(policy, target)) {
-                    without.add(policyStatement.at() + ": " + policyStatement.message());
-                  }
-                }
-              }
-            });
-    assertEquals(List.of(), without);
+  /**
+   * Follows a row by its name, as a manager does, and saves one form.
+   *
+   * @param item what she selects in the list that the row opens: a key, an index or "add"
+   */
+  @ParameterizedTest(name = "{1} {2}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                 | Retention               | .meetings       | kept-for=7 years
+          ''                                 | Reminders               | .rungs+         | which-working-days-after=working days before; else.working-days-before=3
+          ''                                 | Who can see a paper     | .child-chronology.seen by+ | who=lsp
+          ''                                 | Learning and surveys    | .themes+        | name=Hoarding; priority=yes
+          ''                                 | Approvers               | ''              | changes-approved-by=safeguarding-scrutineer
+          ''                                 | Name of the partnership | ''              | name=Milton Keynes Together
+          ''                                 | Local terms             | +               | key=case; word=Referral file
+          bodies.mktsp                       | Agenda                  | +               | name=Budget
+          bodies.mktsp                       | Recurring tasks         | +               | duty=Review the budget; who=safeguarding-scrutineer; which-within=every; every.every=year
+          bodies.review-group                | Detailed quorum         | ''              | online=does not count
+          bodies.review-group                | Rotating or conditional chair | ''        | which-post=post; post.post=safeguarding-scrutineer
+          reviews.child-rapid-review         | Name                    | ''              | name=Swift review
+          reviews.child-rapid-review         | Who can refer           | ''              | by=safeguarding-scrutineer
+          reviews.child-rapid-review         | Cases accepted          | ''              | line-0=died=yes
+          reviews.annual-safeguarding-report | Report sections         | +               | name=Our finances
+          reviews.multi-agency-audit         | Audit questions         | +               | name=Was the family asked?; rule-says=Every audit asks this.
+          """)
+  void a_likely_change_is_reached_by_name_and_needs_no_text(
+      String page, String row, String item, String typed) {
+    String at =
+        PolicySetting.in(MK, PolicyPath.of(page)).stream()
+                .filter(setting -> setting.name().equals(row))
+                .findFirst()
+                .orElseThrow()
+                .path()
+            + item;
+
+    assertThat(saved(at, typed).yaml()).isNotEqualTo(MK.yaml());
   }
 
-  /** Checks that the section exists or can be added to one that does. */
-  private static boolean isEditable(EditablePolicy policy, EditTarget target) {
-    return policy.layout().has(target.at())
-        || policy.layout().has(PolicyPath.of(target.at()).parent().text());
+  /** Saves a form, which adds to its list if the path ends in "+", and checks the result. */
+  private static EditablePolicy saved(String at, String typed) {
+    boolean adding = at.endsWith("+");
+    EditTarget target =
+        adding ? EditTarget.section(PolicyPath.of(at.replace("+", ""))) : EditTarget.of(MK, at, "");
+    assertThat(target.editor()).isNotIn(EditorKind.ELSEWHERE, EditorKind.LIST);
+    PolicyEditForm form = PolicyEditForm.of(MK, target, adding);
+    Map<String, List<String>> values = new HashMap<>(form.currentValues());
+    for (String field : typed.split("; ", -1)) {
+      values.put(field.split("=", 2)[0], List.of(field.split("=", 2)[1]));
+    }
+    PolicyFormSubmission sent = form.normalise(name -> values.getOrDefault(name, List.of()));
+    assertThat(form.validate(sent)).as("%s", form.controls()).isEmpty();
+    String text = YamlEdits.apply(MK.yaml(), form.edits(sent));
+    assertThat(ParsedDraft.of(text, UploadContext.unknown()).frameworkErrors()).isEmpty();
+    return EditablePolicy.of(text).orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {STEP, RAPID + ".tests.serious-incident"})
+  void rewording_a_rule_keeps_every_other_key(String at) {
+    EditablePolicy after = saved(at + ".says", "rule-says=New wording.");
+
+    assertThat(RuleForm.of(after, PolicyPath.of(at), true).message()).isEqualTo("New wording.");
+    assertThat(after.at(at).remove("says")).isEqualTo(MK.at(at).remove("says"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        STEP + ".limits+ | which-set-by-case=by; by.by=day 8; by.of=referral",
+        STEP + ".when | line-0=died=yes",
+        "posts.safeguarding-scrutineer | agency=mkcc"
+      })
+  void a_setting_behind_a_row_of_a_builder_needs_no_text(String at, String typed) {
+    assertThat(saved(at, typed).yaml()).isNotEqualTo(MK.yaml());
   }
 
   @Test
-  void aRuleLeadsToTheOnePartThatCarriesIt() {
-    EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
-    assertEquals(
-        new EditTarget(
-            EditTarget.EditorKind.FORM,
-            "reviews.joint-review.steps.published.limits[1]",
-            "limit",
-            ""),
-        EditTarget.of(policy, "reviews.joint-review.steps.published.limits", "FM-H-06"));
-    assertEquals(
-        new EditTarget(
-            EditTarget.EditorKind.FORM,
-            "reviews.joint-review.steps.acknowledged",
-            "limit keys",
-            ""),
-        EditTarget.of(policy, "reviews.joint-review.steps.acknowledged.limits", "FM-F-02"));
-    assertEquals(
-        new EditTarget(EditTarget.EditorKind.FORM, "bodies.case-committee.quorum", "quorum", ""),
-        EditTarget.of(policy, "bodies.case-committee.quorum", "FM-C-03"));
-  }
-
-  /** A setting next to a step's time limit has the same rule but is a separate edit target. */
-  @Test
-  void aTimeLimitLeadsToNothingBesideIt() {
-    EditablePolicy policy = EditablePolicyFixtures.of("stockport");
-    List<String> steps =
-        policy.layout().paths().stream()
-            .filter(path -> path.matches(".*\\.steps\\.[^.]+\\.set by case"))
-            .map(path -> PolicyPath.of(path).parent().text())
+  void steps_outcomes_and_unlisted_keys_have_no_generated_form() {
+    List<String> paths =
+        MK.layout().paths().stream()
+            .filter(
+                at ->
+                    at.matches(
+                        ".*\\.steps(\\.[^.]+(\\.(who|within|options(\\.[^.]+)?))?)?|ladders\\.[^.]+|national rules"))
             .toList();
-    assertTrue(steps.size() > 1, steps::toString);
-    for (String step : steps) {
-      String rule = policy.at(step).text("rule");
-      assertEquals(
-          new EditTarget(EditTarget.EditorKind.FORM, step, "limit keys", ""),
-          EditTarget.of(policy, step + ".limits", rule));
-    }
-  }
 
-  /** A sentence and the section that its remove action deletes. */
-  private record Removal(
-      EditablePolicy text, PolicyChapter section, PolicyClause of, PolicyStatement one, String at) {
-    /** Returns every removal offered in a chapter and its subchapters. */
-    static Stream<Removal> in(EditablePolicy policy, PolicyChapter section) {
-      Stream<Removal> own =
-          section.clauses().stream()
-              .flatMap(
-                  clause ->
-                      clause.statements().stream()
-                          .flatMap(
-                              policyStatement ->
-                                  EditTarget.removablePath(policy, clause, policyStatement).stream()
-                                      .map(
-                                          at ->
-                                              new Removal(
-                                                  policy, section, clause, policyStatement, at))));
-      return Stream.concat(
-          own, section.chapters().stream().flatMap(chapter -> in(policy, chapter)));
-    }
-
-    /**
-     * Reports a problem if the sentence survives the removal or unrelated sentences of its section
-     * disappear.
-     */
-    List<String> problems() {
-      PlainPolicy after =
-          ParsedDraft.policy(PolicySectionRemoval.of(text, at).text()).orElseThrow();
-      Set<List<Object>> left = comparisonKey(after.clauses(), true);
-      Set<List<Object>> about = comparisonKey(after.clauses(), false);
-      return section.clauses().stream()
-          .flatMap(
-              clause ->
-                  clause.statements().stream()
-                      .filter(
-                          policyStatement ->
-                              (policyStatement.equals(one) && clause.equals(of))
-                                  ? left.contains(comparisonKey(clause, policyStatement, true))
-                                  : (isOther(policyStatement)
-                                      && !about.contains(
-                                          comparisonKey(clause, policyStatement, false)))))
-          .map(
-              policyStatement ->
-                  at + " beside “" + one.message() + "”: " + policyStatement.message())
-          .toList();
-    }
-
-    private boolean isOther(PolicyStatement policyStatement) {
-      return !policyStatement.at().equals(one.at()) && !policyStatement.at().startsWith(at);
-    }
-
-    private static Set<List<Object>> comparisonKey(Stream<PolicyClause> clauses, boolean whole) {
-      return clauses
-          .flatMap(
-              clause ->
-                  clause.statements().stream()
-                      .map(policyStatement -> comparisonKey(clause, policyStatement, whole)))
-          .collect(Collectors.toSet());
-    }
-
-    /** Returns a comparison key: the sentence with its rule, or only its topic. */
-    private static List<Object> comparisonKey(
-        PolicyClause clause, PolicyStatement policyStatement, boolean whole) {
-      return List.of(
-          clause.rule().id(),
-          policyStatement.at(),
-          policyStatement.topic(),
-          whole ? policyStatement : "");
-    }
-  }
-
-  private static List<Removal> removals() {
-    return EditablePolicyFixtures.frameworks()
-        .flatMap(
-            policy ->
-                policy(policy).chapters().stream()
-                    .flatMap(policyChapter -> Removal.in(policy, policyChapter)))
-        .toList();
+    assertThat(paths)
+        .hasSizeGreaterThan(100)
+        .allMatch(at -> EditTarget.of(MK, at, "").editor() == EditorKind.ELSEWHERE);
+    assertThat(FormFieldFactory.keys(FormFieldFactory.of("question").all()))
+        .contains("hint")
+        .doesNotContain("signs off");
   }
 
   @Test
-  void removingASentenceRemovesExactlyWhatItDescribes() {
-    List<Removal> all =
-        PolicyShapes.fewOfEach(6, removals(), removal -> PolicyShapes.of(removal.at()));
-    assertTrue(all.size() > 12, () -> "only " + all.size());
-    assertEquals(
-        List.of(),
-        Sample.of(3, all).stream().flatMap(removal -> removal.problems().stream()).toList());
-  }
+  void a_rule_leads_to_the_one_part_that_carries_it() {
+    EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
+    String steps = "reviews.joint-review.steps.";
 
-  private static PlainPolicy policy(EditablePolicy policy) {
-    return ParsedDraft.policy(policy.yaml()).orElseThrow();
+    assertThat(EditTarget.of(policy, steps + "published.limits", "FM-H-06"))
+        .isEqualTo(new EditTarget(EditorKind.FORM, steps + "published.limits[1]", "limit", ""));
+    assertThat(EditTarget.of(policy, steps + "acknowledged.limits", "FM-F-02").editor())
+        .isEqualTo(EditorKind.ELSEWHERE);
   }
 }

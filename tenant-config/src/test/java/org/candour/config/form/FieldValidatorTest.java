@@ -18,6 +18,7 @@ import org.candour.config.parser.InformalInputNormaliser;
 import org.candour.config.prose.InvalidSectionMask;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Test;
 
 class FieldValidatorTest {
@@ -52,54 +53,16 @@ class FieldValidatorTest {
   }
 
   @Test
-  void aNumberInWordsIsUnderstood() {
-    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
-    assertEquals(
-        FENMOOR.yaml().replace("at least: 2, of: different", "at least: 6, of: different"),
-        saved(quorum, Map.of("at-least", List.of("Six "))));
-  }
-
-  @Test
   void howManyIsUnderstoodAsPeopleSayIt() {
-    Map<String, String> meant =
-        Map.of("3 people", "3", "At least four members", "4", "50%", "half", "two thirds", "2/3");
-    meant.forEach(
-        (typed, count) -> assertEquals(count, InformalInputNormaliser.normaliseCount(typed)));
-    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
-    assertEquals(
-        FENMOOR.yaml().replace("at least: 2, of: different", "at least: 3, of: different"),
-        saved(quorum, Map.of("at-least", List.of("3 people"))));
-  }
-
-  /** The policy states the base of a majority differently from that of a fixed number of people. */
-  @Test
-  void aMajorityIsAcceptedAndRemoteAttendanceIsOptional() {
-    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
-    Map<String, List<String>> answers =
-        Map.of("at-least", List.of("A majority"), "of", List.of(), "online", List.of());
-    String changed = saved(quorum, answers);
-    ParsedDraft read = ParsedDraft.of(changed, UploadContext.unknown());
-    assertEquals(List.of(), read.frameworkErrors());
-    assertEquals(
-        List.of(
-            "More than half of the filled places. Only members and their deputies count,"
-                + " and each person counts once."),
-        sentences(read.policy().orElseThrow(), FORUM));
-    PolicySectionForm again =
-        PolicySectionForm.of(EditablePolicy.of(changed).orElseThrow(), FORUM, "quorum");
-    assertEquals(List.of("a majority"), again.currentValues().get("at-least"));
-    assertEquals(
-        List.of("of"),
-        quorum.validate(sent(quorum, Map.of("at-least", List.of("half")))).stream()
-            .map(PolicyFieldError::name)
-            .toList());
+    Map.of("3 people", "3", "At least four members", "4", "50%", "half", "two thirds", "2/3")
+        .forEach(
+            (typed, count) -> assertEquals(count, InformalInputNormaliser.normaliseCount(typed)));
   }
 
   @Test
   void anAmountIsUnderstoodWithItsUnit() {
     PolicySectionForm limit =
-        PolicySectionForm.of(
-            FENMOOR, "reviews.joint-review.steps.findings", FormFieldFactory.LIMIT);
+        PolicySectionForm.of(FENMOOR, "reviews.joint-review.steps.findings", "limit");
     String field = field(limit, "30");
     for (String typed : List.of("10", "ten", "10 working days", "Ten working days")) {
       assertEquals(
@@ -120,13 +83,15 @@ class FieldValidatorTest {
     List<String> taken = new ArrayList<>();
     Set<String> fields = new HashSet<>();
     for (String at : FENMOOR.layout().paths()) {
-      Optional<String> part = PolicySectionActions.definitionName(at);
+      Optional<String> part =
+          PolicySetting.containing(PolicyPath.of(at))
+              .flatMap(setting -> KeySchema.at(PolicyPath.of(at)).part());
       if (part.isPresent() && FENMOOR.layout().value(at).orElse("") instanceof Map<?, ?>) {
         PolicySectionForm form = PolicySectionForm.of(FENMOOR, at, part.get());
         for (FormField field : form.fields()) {
           boolean offers =
               switch (field.kind()) {
-                case YES_NO, WORD, WORDS, NAME, NAMES, STEPS, AMOUNT -> true;
+                case YES_NO, WORD, WORDS, NAME, NAMES, AMOUNT -> true;
                 default -> false;
               };
           if (offers

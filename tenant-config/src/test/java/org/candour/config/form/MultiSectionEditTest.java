@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.config.Sample;
 import org.candour.config.TemplateCatalogue;
@@ -18,7 +17,6 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyChanges.Changed;
-import org.candour.config.tree.PolicyPath;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,48 +58,6 @@ class MultiSectionEditTest {
     assertFalse(named.isEmpty());
     assertTrue(
         named.stream().allMatch(message -> message.contains("harm-findings")), named::toString);
-  }
-
-  /** The step remains and shows that no date is set. */
-  @Test
-  void anInlineTimeLimitIsRemovedAsAWhole() {
-    List<String> steps =
-        FENMOOR.layout().paths().stream()
-            .filter(path -> InlineTimeLimit.pathIn(FENMOOR, PolicyPath.of(path)).isPresent())
-            .toList();
-    assertTrue(steps.size() > 10, steps::toString);
-    for (String step : Sample.of(3, steps)) {
-      PolicySectionForm form = PolicySectionForm.of(FENMOOR, step, FormFieldFactory.LIMIT);
-      String limit = form.removable().orElseThrow();
-      assertEquals("this time limit", FENMOOR.describe(limit));
-      PolicySectionRemoval out = PolicySectionRemoval.of(FENMOOR, limit);
-      EditablePolicy without = EditablePolicy.of(out.text()).orElseThrow();
-      assertTrue(without.layout().has(step), step);
-      assertEquals(Optional.empty(), InlineTimeLimit.pathIn(without, PolicyPath.of(step)));
-      boolean ends = FENMOOR.at(step).has("silence means"); // which then needs a fix
-      assertEquals(ends, !out.named().isEmpty(), step);
-    }
-  }
-
-  /** It also appears in the list of limits, because no sentence shows which of the two is meant. */
-  @Test
-  void aTimeLimitWithinAStepIsFoundBesideOthers() {
-    String step = "reviews.joint-review.steps.acknowledged";
-    EditablePolicy two =
-        EditablePolicy.of(
-                new YamlEdit.Add(
-                        step,
-                        Optional.of("limits"),
-                        List.of(Map.of("by", "day 3", "of", "referral")))
-                    .applyTo(FENMOOR.yaml()))
-            .orElseThrow();
-    String rule = two.at(step).text("rule");
-    assertEquals(EditTarget.EditorKind.LIST, EditTarget.of(two, step + ".limits", rule).editor());
-    List<PolicySectionList.Line> lines = PolicySectionList.of(two, step + ".limits").lines();
-    assertEquals(2, lines.size());
-    assertEquals(
-        new EditTarget(EditTarget.EditorKind.FORM, step, FormFieldFactory.LIMIT, ""),
-        EditTarget.of(two, lines.get(0).at(), ""));
   }
 
   @Test

@@ -4,24 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.config.form.FormField.Kind;
 import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Verifies the published schema's {@code x-names} and {@code title} against the contents of the
- * frameworks.
- */
+/** Verifies the published schema's {@code x-names} against the contents of the frameworks. */
 @Tag("sampled")
 class ReferenceOptionsTest {
-  /** Keys without a form field: the service sets them, or they belong to examples. */
-  private static final Set<String> TEXT_ONLY =
-      Set.of(
-          "partnership", "version", "in force from", "changes", "examples", "weights", "same as");
 
   @Test
   void everyReferenceInAFrameworkIsOfferedAsAnOption() {
@@ -30,10 +24,13 @@ class ReferenceOptionsTest {
         .forEach(
             policy -> {
               for (String at : policy.layout().paths()) {
-                PolicySectionActions.definitionName(at)
-                    .filter(part -> policy.layout().value(at).orElse("") instanceof Map<?, ?>)
-                    .filter(part -> !part.equals("example") && policy.at(at).hasKeys())
-                    .filter(part -> !PolicySectionActions.of(policy, at).itemName().isEmpty())
+                Optional.of(PolicyPath.of(at))
+                    .filter(
+                        path ->
+                            PolicySetting.containing(path).isPresent() && policy.at(path).hasKeys())
+                    .map(KeySchema::at)
+                    .filter(schema -> schema.kind() == Kind.PART)
+                    .flatMap(KeySchema::part)
                     .ifPresent(part -> missing(policy, at, part, missing));
               }
             });
@@ -69,48 +66,6 @@ class ReferenceOptionsTest {
       } else {
         asked.add(field);
       }
-    }
-  }
-
-  @Test
-  void everyKeyHasAFieldExceptThoseThatAreNamed() {
-    Set<String> without = new TreeSet<>();
-    for (String part :
-        List.of(
-            "framework",
-            "body",
-            "seat",
-            "quorum",
-            "way to decide",
-            "chair",
-            "post",
-            "ladder",
-            "review",
-            "referral",
-            "test",
-            "step",
-            "case duty",
-            "option",
-            "outcome",
-            "limit",
-            "question",
-            "paper",
-            "access",
-            "standing duty",
-            "meeting programme",
-            "fact")) {
-      textOnly(FormFieldFactory.of(part).all(), without);
-    }
-    without.removeAll(TEXT_ONLY);
-    assertEquals(Set.of(), without);
-  }
-
-  private static void textOnly(List<FormField> fields, Set<String> found) {
-    for (FormField field : fields) {
-      if (field.kind() == Kind.TEXT_ONLY) {
-        found.add(field.key());
-      }
-      field.branches().forEach(branch -> textOnly(branch.fields(), found));
     }
   }
 }

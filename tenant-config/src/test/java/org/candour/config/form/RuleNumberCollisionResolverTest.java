@@ -3,14 +3,12 @@ package org.candour.config.form;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.FrameworkReader;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlEdit;
-import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -82,28 +80,5 @@ class RuleNumberCollisionResolverTest {
     assertEquals(
         "rules: [ST-A-13, ST-A-120]\ndue: { ST-A-13: 2026-01-05 }",
         numbers.applyToExamples("rules: [ST-A-12, ST-A-120]\ndue: { ST-A-12: 2026-01-05 }"));
-  }
-
-  @Test
-  void or_is_given_one_where_another_has_the_same_already() {
-    EditablePolicy hers =
-        EditablePolicy.of(quorum(TEXT, PANEL, "Three must be there.")).orElseThrow();
-    String same =
-        hers.yaml()
-            .replaceFirst(
-                "(?s)(\n  safeguarding-board:.*?)quorum: not set",
-                "$1quorum: { rule: ST-A-12, says: Ten must be there., cites: Policy, level: inform,"
-                    + " at least: 10, online: counts }");
-    EditablePolicy both = EditablePolicy.of(same).orElseThrow();
-    PolicySectionForm form = PolicySectionForm.of(both, BOARD, "quorum");
-    assertEquals("Ten must be there.", form.rule().orElseThrow().message(), "its own words");
-    assertEquals("Three must be there.", form.rule().orElseThrow().twin());
-    assertEquals(0, form.rule().orElseThrow().others());
-
-    Map<String, List<String>> sent = new HashMap<>(form.currentValues());
-    assertEquals(List.of(), form.edits(name -> sent.getOrDefault(name, List.of())));
-    sent.put(RuleForm.NUMBER, List.of("own"));
-    String edited = YamlEdits.apply(same, form.edits(name -> sent.getOrDefault(name, List.of())));
-    assertEquals(same.replace("ST-A-12, says: Ten", "ST-A-13, says: Ten"), edited);
   }
 }

@@ -39,29 +39,11 @@ class SectionFormDefaultsTest {
   }
 
   @Test
-  void a_new_panel_or_review_type_needs_only_its_settings_and_has_no_errors() {
-    assertThat(
-            saved(PolicySectionForm.adding(template, "bodies", "body"), Map.of("name", "Board"))
-                .at("bodies.board")
-                .asMap())
-        .containsEntry("rule", "LOCAL-01")
-        .containsEntry("cites", "Local decision")
-        .containsEntry("quorum", "not set");
-    assertThat(
-            saved(
-                    PolicySectionForm.adding(template, "reviews", "review"),
-                    Map.of("name", "Learning circle", "concept", "learning review"))
-                .at("reviews.learning-circle")
-                .asMap())
-        .containsKey("referral");
-  }
-
-  @Test
   void the_sentence_is_proposed_from_the_setting() {
     PolicySectionForm quorum =
         PolicySectionForm.of(template, "bodies.safeguarding-partners.quorum", "quorum");
 
-    assertThat(saved(quorum, Map.of("at-least", "two")).at(quorum.at()).asMap().get("says"))
+    assertThat(saved(quorum, Map.of("at-least", "2")).at(quorum.at()).asMap().get("says"))
         .asString()
         .contains("Safeguarding partners", "2 members");
   }
@@ -77,26 +59,6 @@ class SectionFormDefaultsTest {
         .containsExactly(at);
     assertThat(PolicySectionForm.unset(without, at).orElseThrow().applyTo(without.yaml()))
         .contains("decides by: not set");
-  }
-
-  @Test
-  void a_time_limit_can_be_a_meeting_or_an_answer() {
-    String written = "reviews.partners-yearly-report.steps.written";
-    assertThat(PolicySectionForm.of(template, written, "limit keys").currentValues())
-        .containsEntry("which-set-by-case", List.of("by-answer"))
-        .containsEntry("by-answer.by", List.of("answer report-due"));
-
-    EditablePolicy changed =
-        saved(
-            PolicySectionForm.of(template, STEP, "limit keys"),
-            Map.of(
-                "which-set-by-case",
-                "by-meeting",
-                "by-meeting.by",
-                "next meeting of safeguarding-partners"));
-    assertThat(changed.at(STEP).asMap())
-        .containsEntry("by", "next meeting of safeguarding-partners")
-        .doesNotContainKeys("of", "set by case");
   }
 
   @Test
@@ -154,48 +116,6 @@ class SectionFormDefaultsTest {
         .extracting(PolicySearch.Result::title)
         .contains("Safeguarding partners");
     assertThat(new PolicySearch(policy, "timescales decision").results()).isNotEmpty();
-  }
-
-  @Test
-  void the_first_reminder_of_a_step_shares_the_rule_of_the_step() {
-    String list =
-        PolicySectionForm.of(template, STEP + ".reminders", "reminders")
-            .firstItemPath()
-            .orElseThrow();
-    PolicySectionForm form = PolicySectionForm.adding(template, list, "reminder");
-    String text = YamlEdits.apply(template.yaml(), form.edits(filled(form, Map.of())));
-
-    assertThat(EditablePolicy.of(text).orElseThrow().at(STEP + ".reminders").asMap())
-        .containsEntry("rule", template.at(STEP).asMap().get("rule"));
-  }
-
-  @Test
-  void a_question_added_to_a_return_does_not_displace_the_default_one() {
-    String asks = Author.STEPS + ".agency-facts.asks";
-    EditablePolicy stored = Author.ofTemplate().without(asks).policy();
-    String edited =
-        saved(
-                PolicySectionForm.adding(stored, asks, "question"),
-                Map.of(
-                    "name",
-                    "Who saw the child?",
-                    whichOf(stored, asks),
-                    "takes",
-                    "else.takes",
-                    "text"))
-            .yaml();
-
-    assertThat(
-            EditablePolicy.of(DependentEdits.apply(stored, edited)).orElseThrow().at(asks).keys())
-        .containsExactly("what-is-known", "who-saw-the-child");
-  }
-
-  private static String whichOf(EditablePolicy policy, String asks) {
-    return PolicySectionForm.adding(policy, asks, "question").fields().stream()
-        .filter(field -> field.kind() == FormField.Kind.WHICH)
-        .findFirst()
-        .orElseThrow()
-        .name();
   }
 
   @Test

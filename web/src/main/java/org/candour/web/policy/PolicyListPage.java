@@ -14,7 +14,7 @@ import org.candour.web.policy.PolicyPage.WarningView;
  * @param query the search text; empty on the other lists
  */
 public record PolicyListPage(
-    int version, String indexUrl, String title, String intro, String query, List<Item> items) {
+    String version, String indexUrl, String title, String intro, String query, List<Item> items) {
   private static final int MAX_RESULTS = 20;
 
   /**
@@ -39,7 +39,7 @@ public record PolicyListPage(
                             result.excerpt()))
                 .toList();
     return new PolicyListPage(
-        outline.policy().version(),
+        outline.version(),
         outline.url(),
         "Search results",
         describeResults(found.size()),
@@ -95,6 +95,6 @@ public record PolicyListPage(
 
   private static PolicyListPage list(
       PolicyOutline outline, String title, String intro, List<Item> items) {
-    return new PolicyListPage(outline.policy().version(), outline.url(), title, intro, "", items);
+    return new PolicyListPage(outline.version(), outline.url(), title, intro, "", items);
   }
 }

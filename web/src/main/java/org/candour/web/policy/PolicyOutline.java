@@ -12,11 +12,13 @@ import org.candour.web.common.Urls;
 /** Divides a policy into topics that each fit on a short page, in reading order. */
 final class PolicyOutline {
   private final PlainPolicy policy;
+  private final String version;
   private final String url;
   private final List<PolicyTopic> topics;
 
   /** Creates the outline of the policy whose index page is at {@code url}. */
-  PolicyOutline(PlainPolicy policy, String url) {
+  PolicyOutline(PlainPolicy policy, String version, String url) {
+    this.version = version;
     this.policy = policy;
     this.url = url;
     this.topics = PolicyTopic.of(policy);
@@ -24,6 +26,11 @@ final class PolicyOutline {
 
   PlainPolicy policy() {
     return policy;
+  }
+
+  /** Returns the caption of every page, such as "Version 3" or "Draft". */
+  String version() {
+    return version;
   }
 
   String url() {

@@ -23,7 +23,7 @@ import org.candour.web.common.RuleLink;
  * @param shortcuts the targets of links that name a rule or a section in their fragment
  */
 public record PolicyPage(
-    int version,
+    String version,
     String url,
     PolicyReader.Header header,
     List<Group> groups,
@@ -110,7 +110,7 @@ public record PolicyPage(
         .forEach(shortcuts::add);
     outline.policy().rules().forEach(rule -> shortcuts.add(shortcut(outline, rule)));
     return new PolicyPage(
-        outline.policy().version(), outline.url(), header, groups(outline, checks), shortcuts);
+        outline.version(), outline.url(), header, groups(outline, checks), shortcuts);
   }
 
   private static List<Group> groups(PolicyOutline outline, List<Link> checks) {
@@ -160,11 +160,6 @@ public record PolicyPage(
         PolicyClause.describeEnforcement(rule),
         colour(rule),
         rule.assumed().orElse(""));
-  }
-
-  /** Builds a rule note without an anchor, for use on other pages. */
-  public static RuleNote note(Rule rule) {
-    return note(rule, "");
   }
 
   private static String colour(Rule rule) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.application.common.request.Caller;
+import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyTopic;
 import org.candour.domain.framework.Framework;
@@ -15,7 +16,7 @@ import org.candour.web.policy.PolicyPage.WarningView;
 
 /**
  * Chooses the page of a policy version that a request asks for: the index, one section or search
- * results. The version in force and all other versions share it.
+ * results. Every version and the draft share it.
  */
 public final class PolicyReader {
   /** The section that lists the assumptions to confirm. */
@@ -61,12 +62,39 @@ public final class PolicyReader {
       String editUrl,
       Supplier<Header> header,
       Supplier<List<WarningView>> warnings) {
+    this(
+        caller,
+        new PolicyOutline(policy, "Version " + policy.version(), url),
+        framework,
+        editUrl,
+        header,
+        warnings);
+  }
+
+  private PolicyReader(
+      Caller caller,
+      PolicyOutline outline,
+      Optional<Framework> framework,
+      String editUrl,
+      Supplier<Header> header,
+      Supplier<List<WarningView>> warnings) {
     this.caller = caller;
-    this.outline = new PolicyOutline(policy, url);
+    this.outline = outline;
     this.editUrl = editUrl;
     this.framework = framework;
     this.header = header;
     this.warnings = warnings;
+  }
+
+  /** Creates the reader of a draft that can be put into sentences. Its checks list its warnings. */
+  public static PolicyReader ofDraft(Caller caller, ParsedDraft draft, String url, String editUrl) {
+    return new PolicyReader(
+        caller,
+        new PolicyOutline(draft.policy().orElseThrow(), "Draft", url),
+        draft.framework(),
+        editUrl,
+        () -> new Header("This is a draft. Your current policy has not changed.", List.of(), ""),
+        List::of);
   }
 
   /**

@@ -33,7 +33,7 @@ import org.candour.web.policy.diagram.DiagramFactory;
  * @param editPathway the URL for editing the diagram; empty if the user may not
  */
 public record PolicyTopicPage(
-    int version,
+    String version,
     String indexUrl,
     String editUrl,
     String title,
@@ -86,7 +86,7 @@ public record PolicyTopicPage(
         topic.parentId().isEmpty() ? List.of(topic) : outline.childrenOf(topic.parentId());
     int position = siblings.indexOf(topic);
     return new PolicyTopicPage(
-        outline.policy().version(),
+        outline.version(),
         outline.url(),
         editUrl,
         topic.title(),
@@ -109,7 +109,7 @@ public record PolicyTopicPage(
   static PolicyTopicPage whole(PolicyOutline outline, String editUrl) {
     Set<String> anchored = new HashSet<>();
     return new PolicyTopicPage(
-        outline.policy().version(),
+        outline.version(),
         outline.url(),
         editUrl,
         "The whole policy",

@@ -163,12 +163,13 @@ final class BuilderPageFactory {
   private List<Link> links() {
     boolean existing =
         (form instanceof PathwayStepForm && !addsStep()) || path.matches("(bodies|ladders)\\..+");
-    return existing
-        ? List.of(
-            Link.to("All settings", draft.returningTo(url(), draft.sectionUrl(path, ""))),
-            Link.to(
-                "Remove",
-                draft.returningTo(returnUrl(draft, formData, path), draft.removalUrl(path))))
-        : List.of();
+    if (!existing) {
+      return List.of();
+    }
+    List<Link> links = new ArrayList<>(draft.settingLinks(path));
+    links.add(
+        Link.to(
+            "Remove", draft.returningTo(returnUrl(draft, formData, path), draft.removalUrl(path))));
+    return links;
   }
 }

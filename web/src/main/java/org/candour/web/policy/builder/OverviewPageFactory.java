@@ -237,7 +237,7 @@ record OverviewPageFactory(
           if (rule != null) {
             lines.add(
                 new Line(
-                    Link.to(id, draft.returningTo(url(), draft.sectionUrl(path, id))),
+                    Link.to(id, draft.returningTo(url(), draft.sectionUrl(path + ".says", ""))),
                     List.of(rule.text(), rule.cites().displayText())));
           }
         });

@@ -230,10 +230,7 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     links.add(
         Link.to("Add an escalation route", draft.returningTo(url, draft.builderUrl("ladders"))));
     if (!review.isOfCase()) {
-      links.add(
-          Link.to(
-              "Change the name or other settings",
-              draft.returningTo(url, draft.sectionUrl(path(), ""))));
+      links.addAll(draft.settingLinks(path()));
       links.add(Link.to("Remove this type of review", draft.removalUrl(path())));
     }
     return links;

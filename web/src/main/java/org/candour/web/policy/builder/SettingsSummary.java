@@ -153,7 +153,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
         new SummaryRow(
             "Source",
             step.rule().text() + " (" + step.rule().cites().displayText() + ")",
-            form(path) + "#f-rule-says"));
+            form(path + ".says")));
     return rows;
   }
 }

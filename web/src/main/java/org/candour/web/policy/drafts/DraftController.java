@@ -22,7 +22,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
-import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.web.common.AbstractController;
@@ -40,7 +39,7 @@ import org.candour.web.policy.DraftUndoHandler;
 public class DraftController extends AbstractController {
   @Inject DraftService draftService;
   @Inject VersionService versionService;
-  @Inject TemplateService templateService;
+
   @Inject DraftUndoHandler undo;
 
   @GET
@@ -121,7 +120,8 @@ public class DraftController extends AbstractController {
   private static PolicyDraftCommand command(FormData formData) {
     String draft = formData.text("draft");
     return switch (formData.text("do")) {
-      case "begin" -> begin(formData.text("version"));
+      case "begin" ->
+          new PolicyDraftCommand.BeginDraft(number(formData.text("version")), Optional.empty());
       case "begin-update" ->
           new PolicyDraftCommand.BeginWithBundledVersion(
               number(formData.text("bundled")).orElse(0));
@@ -150,17 +150,6 @@ public class DraftController extends AbstractController {
         .orElseGet(() -> new PolicyDraftCommand.UpdateDraft(draft, keeps));
   }
 
-  /**
-   * Builds the command that starts a draft from a version number, a template id or, if empty, the
-   * version in force.
-   */
-  private static PolicyDraftCommand begin(String with) {
-    Optional<Integer> version = number(with);
-    return version.isPresent() || with.isEmpty()
-        ? new PolicyDraftCommand.BeginDraft(version, Optional.empty())
-        : new PolicyDraftCommand.BeginWithTemplate(with);
-  }
-
   private static Optional<Integer> number(String text) {
     return Optional.of(text).filter(digits -> digits.matches("[0-9]{1,6}")).map(Integer::valueOf);
   }
@@ -179,7 +168,6 @@ public class DraftController extends AbstractController {
             draftService.open(user()),
             draftService.all(user()),
             versionService.all(user()),
-            templateService.all(user()),
             conflicts));
   }
 }

@@ -9,7 +9,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.application.policy.DraftView;
-import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.domain.rule.Plural;
@@ -55,8 +54,7 @@ public record DraftPage(
    *
    * @param waiting the version awaiting approval, which it cannot
    */
-  public record StartOptions(
-      List<Link> versions, List<TemplateView> templates, List<Link> waiting) {}
+  public record StartOptions(List<Link> versions, List<Link> waiting) {}
 
   /**
    * One saved revision.
@@ -70,7 +68,6 @@ public record DraftPage(
       Optional<DraftView> open,
       List<DraftRow> all,
       List<VersionView> versions,
-      List<TemplateView> templates,
       List<MergeConflictView> conflicts) {
     List<Link> aside =
         all.stream()
@@ -83,7 +80,7 @@ public record DraftPage(
         PolicyUrls.sandbox(caller),
         caller.canEditPolicy(),
         open.map(draft -> openDraft(caller, draft, versions)),
-        startOptions(caller, versions, templates),
+        startOptions(caller, versions),
         aside,
         conflicts);
   }
@@ -99,8 +96,7 @@ public record DraftPage(
         saves(draft));
   }
 
-  private static StartOptions startOptions(
-      Caller caller, List<VersionView> versions, List<TemplateView> templates) {
+  private static StartOptions startOptions(Caller caller, List<VersionView> versions) {
     List<Link> bases = new ArrayList<>();
     List<Link> waiting = new ArrayList<>();
     for (VersionView view : versions) {
@@ -111,7 +107,7 @@ public record DraftPage(
         bases.add(version(view, versions));
       }
     }
-    return new StartOptions(bases, templates, waiting);
+    return new StartOptions(bases, waiting);
   }
 
   private static List<String> staleNotices(DraftView draft, List<VersionView> versions) {

@@ -39,7 +39,7 @@ public class DraftUndoController extends AbstractController {
         view ->
             PageResponses.redirectTo(
                 OpenDraft.withSaved(
-                    draft.returnUrl(formData).orElse(draft.sectionUrl("", "")),
+                    draft.returnUrl(formData).orElse(draft.chaptersUrl()),
                     view.draft().revision())));
   }
 }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftView;
+import org.candour.config.builder.BuilderForm;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.DefaultSource;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.prose.PlainPolicy;
-import org.candour.config.prose.PolicyChanges;
-import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.config.form.PolicySetting;
+import org.candour.config.tree.PolicyPath;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -36,18 +36,7 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
 
   private static final Pattern RETURN_PAGE =
       Pattern.compile(
-          "(pathway|overview/[a-z]+)(\\?at=[a-z0-9.-]+(%20[a-z]+)?)?|build/[a-z][a-z0-9_.-]*");
-
-  /** Returns the changes since the base version. */
-  public List<Changed> changes() {
-    return read.policy().isPresent() && base.policy().isPresent()
-        ? PolicyChanges.between(base.policy().get(), read.policy().get()).all()
-        : List.of();
-  }
-
-  PlainPolicy policy() {
-    return read.policy().orElseThrow();
-  }
+          "(pathway|part|chapters|overview/[a-z]+)(\\?at=([a-z0-9.-]|%20|%5B|%5D)+)?|build/[a-z][a-z0-9_.-]*");
 
   List<FrameworkError> frameworkErrors() {
     return read.frameworkErrors();
@@ -95,8 +84,51 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
         "p", caller.user().partnership().value(), "policy", "proposals", Integer.toString(version));
   }
 
+  /** Returns the URL of the editor's first page. */
   public String chaptersUrl() {
     return url() + "/chapters";
+  }
+
+  String readingUrl() {
+    return url() + "/read";
+  }
+
+  /**
+   * Returns the named rows of a type of review, a panel or, for an empty path, the whole policy.
+   */
+  public List<Link> settingLinks(String section) {
+    return read.text().stream()
+        .flatMap(policy -> PolicySetting.in(policy, PolicyPath.of(section)).stream())
+        .map(setting -> Link.to(setting.name(), sectionUrl(setting.path().text(), "")))
+        .toList();
+  }
+
+  /** Returns the URL of the page from which the part at a path is reached. */
+  String urlAbove(String at) {
+    PolicyPath parent = PolicyPath.of(at).parent();
+    return PolicySetting.containing(parent).isPresent()
+        ? sectionUrl(parent.text(), "")
+        : builderAround(parent).orElse(chaptersUrl());
+  }
+
+  /** Returns the URL of the nearest diagram, table or one-page form that contains a path. */
+  Optional<String> builderAround(PolicyPath at) {
+    return at.ancestry().stream().flatMap(path -> builderOf(path).stream()).findFirst();
+  }
+
+  private Optional<String> builderOf(PolicyPath at) {
+    if (at.isPathway() || at.isStepList()) {
+      return Optional.of(pathwayUrl(at.text()));
+    }
+    return switch (at.text()) {
+      case "reviews" -> Optional.of(chaptersUrl());
+      case "bodies" -> Optional.of(overviewUrl("panels"));
+      case "ladders" -> Optional.of(overviewUrl("escalation"));
+      default ->
+          read.text()
+              .flatMap(policy -> BuilderForm.at(policy, at.text()))
+              .map(form -> builderUrl(at.text()));
+    };
   }
 
   /** Returns the URL for editing a section. */

@@ -85,7 +85,7 @@ public class OrganisationMergeController extends AbstractController {
         draft.page("Merge into another organisation"),
         new MergePage(
             draft.url(),
-            draft.addUrl("agencies"),
+            draft.builderUrl("agencies"),
             draft.revisionToken(draft.newestRevision()),
             PolicyFieldViews.labels(policy.lexicon().options("agencies"))));
   }

@@ -3,19 +3,16 @@ package org.candour.web.policy.parts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.builder.NamesForm;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.DependentEdits;
@@ -35,95 +32,54 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/**
- * Edits one section of the policy. Shows its form or a choice among several sections, and the
- * result of a change.
- */
+/** Shows and saves the generated form of a setting, or the list of its sections. */
 @Path("p/{partnership}/policy/draft/part")
 @Controller
 @RequestScoped
 public class PolicySectionController extends AbstractController {
+  /** The query parameter that names the revision just saved. */
+  static final String SAVED = "saved";
+
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject ChangeSavedPageFactory saved;
 
   @GET
-  public Response form(
-      @QueryParam("saved") @DefaultValue("") String revision, @Context UriInfo here) {
-    SectionEditRequest request = SectionEditRequest.of(new FormData(here.getQueryParameters()));
-    OpenDraft draft = drafts.open(caller(), request);
-    String list = request.at().replaceFirst("\\..*", "");
-    if (NamesForm.edits(list)
-        && revision.matches("[0-9]{1,6}")
-        && draft.frameworkErrors().isEmpty()) {
-      return PageResponses.redirectTo(
-          OpenDraft.withSaved(draft.builderUrl(list), Integer.parseInt(revision)));
-    }
-    if (!revision.isEmpty()) {
-      return PageResponses.show(
-          "policy/parts/saved.vm",
-          draft.page("Your change has been saved"),
-          saved.page(draft, request, revision));
-    }
-    return request
-        .builderUrl(draft)
-        .map(PageResponses::redirectTo)
-        .orElseGet(
-            () ->
-                form(draft, request, new FormData(here.getQueryParameters()).text(OpenDraft.BACK)));
-  }
-
-  /** A new type of review opens on its pathway, and a form opened from a builder returns to it. */
-  private String savedUrl(
-      OpenDraft draft, SectionEditRequest request, FormData formData, int revision) {
-    Optional<String> newReview =
-        request.adding() && request.at().equals("reviews")
-            ? saver.text(draft, revision).lastAddedPath("reviews", saver.text(draft, revision - 1))
-            : Optional.empty();
-    return OpenDraft.withSaved(
-        newReview
-            .map(draft::pathwayUrl)
-            .or(() -> draft.returnUrl(formData))
-            .orElse(request.url(draft)),
-        revision);
+  public Response form(@Context UriInfo here) {
+    FormData query = new FormData(here.getQueryParameters());
+    SectionEditRequest request = SectionEditRequest.of(query);
+    return form(drafts.open(caller(), request), request, query);
   }
 
   /** Shows the form when its action URL is requested. */
   @GET
   @Path("{spot}")
   public Response form(@PathParam("spot") String spot) {
-    return form(drafts.open(caller()), SectionEditRequest.of(spot), "");
+    return form(drafts.open(caller()), SectionEditRequest.of(spot), FormData.empty());
   }
 
-  private Response form(OpenDraft draft, SectionEditRequest request, String back) {
+  private Response form(OpenDraft draft, SectionEditRequest request, FormData query) {
     Optional<EditablePolicy> text = draft.read().text();
     if (text.isEmpty()) {
       return PageResponses.redirectTo(draft.chaptersUrl());
     }
     EditTarget target = request.target(text.get());
-    return switch (target.editor()) {
-      case LIST ->
-          PageResponses.show(
-              "policy/parts/list.vm",
-              draft.page("What do you want to change?"),
-              SectionListPage.of(draft, target));
-      case TEXT_ONLY -> PageResponses.redirectTo(draft.url() + "/text");
-      default -> {
-        PolicyEditForm editForm = request.editForm(text.get());
-        Optional<String> list =
-            editForm instanceof PolicySectionForm section
-                ? section.firstItemPath()
-                : Optional.empty();
-        yield list.isPresent()
-            ? PageResponses.redirectTo(draft.addUrl(list.get()))
-            : flow(draft, request, draft.newestRevision())
-                .show(
-                    PolicyFormAdapter.initialFormData(
-                            draft.withDefaultSource(
-                                editForm.currentValues(), LondonTime.dayOf(now())))
-                        .with(OpenDraft.BACK, back));
-      }
-    };
+    if (target.editor() == EditTarget.EditorKind.ELSEWHERE) {
+      return PageResponses.redirectTo(request.elsewhereUrl(draft, text.get()));
+    }
+    if (target.editor() == EditTarget.EditorKind.LIST) {
+      SectionListPage list = SectionListPage.of(draft, target, query.text(SAVED));
+      return PageResponses.show("policy/parts/list.vm", draft.page(list.title()), list);
+    }
+    PolicyEditForm form = request.editForm(text.get());
+    if (form instanceof PolicySectionForm section && section.firstItemPath().isPresent()) {
+      return PageResponses.redirectTo(draft.addUrl(section.firstItemPath().get()));
+    }
+    FormData values =
+        PolicyFormAdapter.initialFormData(
+            draft.withDefaultSource(form.currentValues(), LondonTime.dayOf(now())));
+    return flow(draft, request, draft.newestRevision())
+        .show(
+            values.with(OpenDraft.BACK, query.text(OpenDraft.BACK)).with(SAVED, query.text(SAVED)));
   }
 
   @POST
@@ -134,12 +90,16 @@ public class PolicySectionController extends AbstractController {
     SectionEditRequest request = SectionEditRequest.of(formData);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
+    EditTarget.EditorKind editor = request.target(policy).editor();
+    require(editor != EditTarget.EditorKind.ELSEWHERE && editor != EditTarget.EditorKind.LIST);
+    String next = request.returnUrl(draft, policy, formData);
     Optional<YamlEdit> unset = PolicySectionForm.unset(policy, request.at());
     if (formData.is("unset", "yes") && unset.isPresent()) {
       return save(
           draft,
           request,
           formData,
+          next,
           YamlEdits.apply(
               unset.get().applyTo(policy.yaml()),
               PolicySectionRemoval.keepRuleOf(policy, PolicyPath.of(request.at()))));
@@ -154,20 +114,18 @@ public class PolicySectionController extends AbstractController {
     }
     List<YamlEdit> edits = editForm.edits(fields);
     return edits.isEmpty()
-        ? PageResponses.redirectTo(
-            draft
-                .returnUrl(formData)
-                .orElse(PolicySectionPageFactory.chapterUrl(draft, request.at())))
+        ? PageResponses.redirectTo(next)
         : save(
             draft,
             request,
             formData,
+            next,
             DependentEdits.apply(policy, YamlEdits.apply(policy.yaml(), edits)));
   }
 
   /** A failed save is shown against the newest revision, so that resubmitting succeeds. */
   private Response save(
-      OpenDraft draft, SectionEditRequest request, FormData formData, String text) {
+      OpenDraft draft, SectionEditRequest request, FormData formData, String next, String text) {
     FormFlow newest =
         FormFlow.of(
             form -> {
@@ -176,7 +134,7 @@ public class PolicySectionController extends AbstractController {
             });
     return saver
         .submit(draft, formData, newest)
-        .save(text, revision -> savedUrl(draft, request, formData, revision));
+        .save(text, revision -> OpenDraft.withSaved(next, revision));
   }
 
   static FormFlow flow(OpenDraft draft, SectionEditRequest request, int seen) {

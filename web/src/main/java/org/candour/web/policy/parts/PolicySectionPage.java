@@ -23,6 +23,7 @@ public record PolicySectionPage(
     String about,
     List<FormData.HiddenField> hiddenFields,
     String seen,
+    List<SavedChange> saved,
     List<PolicyFieldView> fields,
     Section section) {
 
@@ -34,7 +35,6 @@ public record PolicySectionPage(
    * @param subsections links to those that have their own page
    * @param removal the URL for removing it; empty if it cannot be removed
    * @param unsetKeyword a value that can replace it, such as "not set"; empty if there is none
-   * @param exampleDeadline a worked example for a time limit; otherwise empty
    */
   public record Section(
       List<PolicyFieldView> more,
@@ -42,25 +42,18 @@ public record PolicySectionPage(
       Optional<RuleFields> rule,
       List<Link> subsections,
       String removal,
-      String unsetKeyword,
-      String exampleDeadline) {
+      String unsetKeyword) {
 
-    static final Section NONE =
-        new Section(List.of(), false, Optional.empty(), List.of(), "", "", "");
+    static final Section NONE = new Section(List.of(), false, Optional.empty(), List.of(), "", "");
   }
 
-  /**
-   * The section's rule, and the options for its fields as labels by value.
-   *
-   * @param reusable the existing rules that a new one can be based on
-   */
+  /** The section's rule, and the options for its fields as labels by value. */
   public record RuleFields(
       RuleForm current,
       boolean ofQuestion,
       Map<String, String> documents,
       Map<String, String> levels,
-      Map<String, String> posts,
-      Map<String, String> reusable) {
+      Map<String, String> posts) {
 
     /** Returns the option for a document that the policy does not name yet. */
     public String newDocument() {

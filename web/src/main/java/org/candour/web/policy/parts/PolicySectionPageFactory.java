@@ -1,23 +1,20 @@
 package org.candour.web.policy.parts;
 
-import java.time.LocalDate;
-import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.config.form.ConditionForm;
-import org.candour.config.form.DeadlinePreview;
+import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Kind;
 import org.candour.config.form.PolicyEditForm;
 import org.candour.config.form.PolicyFormOption;
-import org.candour.config.form.PolicySectionActions;
 import org.candour.config.form.PolicySectionForm;
+import org.candour.config.form.PolicySetting;
 import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.RuleForm;
-import org.candour.config.prose.PolicyChapter;
+import org.candour.config.form.SectionNames;
 import org.candour.config.tree.PolicyPath;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
@@ -31,11 +28,12 @@ record PolicySectionPageFactory(OpenDraft draft, SectionEditRequest request, For
 
   FormPage page(int seen) {
     EditablePolicy policy = draft.read().text().orElseThrow();
+    EditTarget target = request.target(policy);
     PolicyEditForm form = request.editForm(policy);
     List<FormField> primary = new ArrayList<>(form.controls());
     Section details = Section.NONE;
     if (form instanceof PolicySectionForm section) {
-      String focus = request.adding() || request.only() ? "" : request.target(policy).focus();
+      String focus = target.focus();
       List<FormField> more = primary.stream().filter(field -> !isPrimary(field, focus)).toList();
       primary.removeAll(more);
       if (section.isQuestion()) {
@@ -46,7 +44,7 @@ record PolicySectionPageFactory(OpenDraft draft, SectionEditRequest request, For
                 "Must this be answered?",
                 PolicyFormOption.YES_OR_NO));
       }
-      details = details(section, views(more));
+      details = details(section, views(more), !request.adding() && !target.isOneKey());
     }
 
     Optional<String> back = draft.returnUrl(state.data());
@@ -56,19 +54,26 @@ record PolicySectionPageFactory(OpenDraft draft, SectionEditRequest request, For
     PolicySectionPage view =
         new PolicySectionPage(
             request.actionUrl(draft, policy),
-            back.orElse(chapterUrl(draft, request.at())),
-            title(form),
+            request.returnUrl(draft, policy, state.data()),
+            title(form, target),
             policy.breadcrumb(request.at()),
             hidden,
             draft.revisionToken(seen),
+            SavedChange.of(
+                draft,
+                state.data().text(PolicySectionController.SAVED),
+                draft.sectionUrl(request.at(), "")),
             views(primary),
             details);
     return new FormPage("policy/parts/part.vm", draft.page(view.title()), view);
   }
 
-  private String title(PolicyEditForm form) {
+  private String title(PolicyEditForm form, EditTarget target) {
+    if (target.isOneKey() && !form.controls().isEmpty()) {
+      return PolicySetting.containing(PolicyPath.of(request.at())).orElseThrow().name();
+    }
     if (form instanceof PolicySectionForm section) {
-      String name = PolicySectionActions.nameWithArticle(section.part());
+      String name = SectionNames.nameWithArticle(section.part());
       return request.adding() ? "Add " + name : "Change " + name.replaceFirst("^an? ", "the ");
     }
     return form instanceof ConditionForm ? "In which cases?" : "Change the wording";
@@ -92,31 +97,16 @@ record PolicySectionPageFactory(OpenDraft draft, SectionEditRequest request, For
             .anyMatch(inner -> isPrimary(inner, focus));
   }
 
-  private Section details(PolicySectionForm form, List<PolicyFieldView> more) {
+  private Section details(
+      PolicySectionForm form, List<PolicyFieldView> more, boolean wholeSection) {
+    String at = form.at().text();
     return new Section(
         more,
         more.stream().anyMatch(field -> !state.error(field.id()).isEmpty()),
         form.rule().map(rule -> ruleFields(form, rule)),
-        request.adding() ? List.of() : subsectionLinks(form),
-        form.removable().map(draft::removalUrl).orElse(""),
-        request.adding() ? "" : notSetValue(form.policy(), form.at()),
-        exampleDeadline(form));
-  }
-
-  /** Returns a worked example of the date that the current time limit produces. */
-  private String exampleDeadline(PolicySectionForm form) {
-    return draft
-        .read()
-        .framework()
-        .flatMap(
-            framework ->
-                DeadlinePreview.of(
-                    framework,
-                    form.at(),
-                    form.rule().map(RuleForm::id).orElse(""),
-                    LocalDate.of(2026, Month.JUNE, 1)))
-        .filter(day -> form.part().equals("limit") || form.part().equals("limit keys"))
-        .orElse("");
+        wholeSection ? subsectionLinks(form) : List.of(),
+        wholeSection && form.policy().isCollectionMember(at) ? draft.removalUrl(at) : "",
+        wholeSection ? notSetValue(form.policy(), form.at()) : "");
   }
 
   /**
@@ -154,28 +144,6 @@ record PolicySectionPageFactory(OpenDraft draft, SectionEditRequest request, For
         form.isQuestion(),
         PolicyFieldViews.labels(policy.documents()),
         PolicyFieldViews.labels(RuleDefaults.LEVELS),
-        PolicyFieldViews.labels(policy.lexicon().options("posts")),
-        rule.id().isEmpty()
-            ? PolicyFieldViews.labels(policy.lexicon().options("rules"))
-            : Map.of());
-  }
-
-  /** Returns the URL of the chapter and heading that cover a path. */
-  static String chapterUrl(OpenDraft draft, String at) {
-    return draft.chaptersUrl()
-        + draft.read().policy().stream()
-            .flatMap(policy -> policy.chapters().stream())
-            .filter(policyChapter -> PolicyPath.of(at).isWithin(policyChapter.at()))
-            .findFirst()
-            .map(policyChapter -> "/" + policyChapter.id() + "#" + section(policyChapter, at).id())
-            .orElse("");
-  }
-
-  private static PolicyChapter section(PolicyChapter chapter, String at) {
-    return chapter.chapters().stream()
-        .filter(policyChapter -> PolicyPath.of(at).isWithin(policyChapter.at()))
-        .findFirst()
-        .map(policyChapter -> section(policyChapter, at))
-        .orElse(chapter);
+        PolicyFieldViews.labels(policy.lexicon().options("posts")));
   }
 }

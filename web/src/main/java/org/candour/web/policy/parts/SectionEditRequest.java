@@ -1,14 +1,11 @@
 package org.candour.web.policy.parts;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
-import org.candour.config.builder.NamesForm;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyEditForm;
-import org.candour.config.form.PolicySectionActions;
 import org.candour.config.tree.PolicyPath;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
@@ -34,18 +31,7 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
   }
 
   EditTarget target(EditablePolicy policy) {
-    if (at.isEmpty()) {
-      return new EditTarget(EditTarget.EditorKind.LIST, "", "framework", "");
-    }
-    if (adding || only) {
-      Optional<String> part = PolicySectionActions.definitionName(at);
-      return new EditTarget(
-          part.isPresent() ? EditTarget.EditorKind.FORM : EditTarget.EditorKind.WORD,
-          at,
-          part.orElse(""),
-          "");
-    }
-    return EditTarget.of(policy, at, rule);
+    return adding || only ? EditTarget.section(PolicyPath.of(at)) : EditTarget.of(policy, at, rule);
   }
 
   PolicyEditForm editForm(EditablePolicy policy) {
@@ -69,18 +55,8 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
    */
   String actionUrl(OpenDraft draft, EditablePolicy policy) {
     EditTarget editTarget = target(policy);
-    // A limit within a step, or a key of a section, is located by the path of its sentence.
-    boolean whole =
-        !adding
-            && editTarget.editor() == EditTarget.EditorKind.FORM
-            && editTarget.focus().isEmpty()
-            && !editTarget.at().equals(PolicyPath.of(at).parent().text());
-    String part = whole ? editTarget.at() : at;
-    if (!whole && !adding && !only && !EditTarget.of(policy, at, "").equals(editTarget)) {
-      // The step also has a list of limits, and the URL has no rule to tell them apart.
-      part = editTarget.inlineLimitPath(policy).orElse(at);
-    }
-    boolean alone = only || (whole && !EditTarget.of(policy, part, "").equals(editTarget));
+    String part = editTarget.focus().isEmpty() ? editTarget.at() : at;
+    boolean alone = !EditTarget.of(policy, part, "").equals(editTarget);
     String spot = part.replace(' ', '_').replaceAll("\\[(\\d+)]", "~$1");
     String url = draft.url() + "/part/" + (spot.matches("[A-Za-z0-9_.~-]+") ? spot : "-");
     if (adding) {
@@ -103,23 +79,25 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
     return at.isEmpty() ? home : home + "?at=" + Urls.encode(at) + "&rule=" + Urls.encode(rule);
   }
 
-  /** Returns the URL of this section's edit page. */
-  String url(OpenDraft draft) {
-    return draft.sectionUrl(at, rule) + (adding ? "&add=yes" : "") + (only ? "&only=yes" : "");
+  /** Returns the URL of the page that changes a part which has no generated form. */
+  String elsewhereUrl(OpenDraft draft, EditablePolicy policy) {
+    if (adding && at.equals("reviews")) {
+      return draft.url() + "/another-review";
+    }
+    if (adding && BuilderForm.at(policy, at).isPresent()) {
+      return draft.builderUrl(at);
+    }
+    return draft
+        .builderAround(PolicyPath.of(target(policy).at()))
+        .orElse(at.isEmpty() ? draft.chaptersUrl() : draft.url() + "/text");
   }
 
-  /** Returns the URL of the diagram or one-page form that replaces this list or form, if any. */
-  Optional<String> builderUrl(OpenDraft draft) {
-    boolean steps = PolicyPath.of(at).isStepList();
-    if (draft.read().text().flatMap(policy -> BuilderForm.at(policy, at)).isEmpty()) {
-      return Optional.empty();
-    } else if (steps && !adding) {
-      return Optional.of(draft.pathwayUrl(at));
-    }
-    boolean replaced =
-        adding
-            ? steps || at.equals("bodies") || at.equals("ladders")
-            : NamesForm.edits(at) || (at.endsWith(".asks") && rule.isEmpty());
-    return replaced ? Optional.of(draft.builderUrl(at)) : Optional.empty();
+  /** Returns the URL of the page to show after saving or cancelling. */
+  String returnUrl(OpenDraft draft, EditablePolicy policy, FormData data) {
+    EditTarget target = target(policy);
+    String edited = target.isOneKey() ? at : target.at();
+    return draft
+        .returnUrl(data)
+        .orElseGet(() -> adding ? draft.sectionUrl(at, "") : draft.urlAbove(edited));
   }
 }

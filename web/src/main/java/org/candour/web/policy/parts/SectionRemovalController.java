@@ -22,8 +22,8 @@ import org.candour.config.builder.StepBypass;
 import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.form.PolicySectionActions;
 import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.form.SectionNames;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Plural;
@@ -76,10 +76,7 @@ public class SectionRemovalController extends AbstractController {
                 removal.examplesOf(examples, at).map(ExampleRemoval::text).orElse(examples)),
             revision ->
                 OpenDraft.withSaved(
-                    draft
-                        .returnUrl(formData)
-                        .orElse(draft.sectionUrl(PolicyPath.of(at).parent().text(), "")),
-                    revision));
+                    draft.returnUrl(formData).orElse(draft.urlAbove(at)), revision));
   }
 
   private FormFlow flow() {
@@ -99,7 +96,7 @@ public class SectionRemovalController extends AbstractController {
     SectionRemovalPage page =
         new SectionRemovalPage(
             draft.url() + "/removal",
-            draft.returnUrl(formData).orElse(PolicySectionPageFactory.chapterUrl(draft, at)),
+            draft.returnUrl(formData).orElse(draft.urlAbove(at)),
             draft.returnUrl(formData).map(draft::returnValue).orElse(""),
             bypass.relinked(),
             at,
@@ -133,9 +130,7 @@ public class SectionRemovalController extends AbstractController {
   }
 
   private static String describe(EditablePolicy policy, PolicyPath section) {
-    return PolicySectionActions.of(policy, section.text()).itemName()
-        + ": "
-        + policy.breadcrumb(section);
+    return SectionNames.kindAt(section).orElse("") + ": " + policy.breadcrumb(section);
   }
 
   private static Link referenceLink(OpenDraft draft, FrameworkError error) {

@@ -6,7 +6,7 @@ import org.candour.web.common.Link;
 /**
  * View model of the consequences of removing a section.
  *
- * @param returnTo the page to show afterwards; empty for the list of changes
+ * @param returnTo the page to show afterwards; empty for the page that lists it
  * @param relinked the steps that will wait for its prerequisites instead of for it
  * @param named the places that still refer to it
  * @param waiting the tasks in open cases that it is responsible for

@@ -1,4 +1,4 @@
-/** Pages for editing the policy sentence by sentence: its chapters, and a form for each section. */
+/** The editor's first page, the generated forms of its settings, and what all its pages share. */
 @NullMarked
 package org.candour.web.policy.parts;
 

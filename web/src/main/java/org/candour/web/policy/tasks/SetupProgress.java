@@ -123,7 +123,7 @@ record SetupProgress(
             "Send your policy for approval",
             approval == Status.CANNOT_START
                 ? "The template applies until you change it."
-                : "Until your first case is referred, it can start today.",
+                : "Until your first case is referred, it can start today, and so can a correction. After that, a new version starts the next day at the earliest.",
             switch (approval) {
               case CANNOT_START -> "";
               case TO_DO -> base + "/policy/draft/proposal";

@@ -201,13 +201,7 @@ class DraftPagesTest {
     String html =
         page(
             "draft.vm",
-            DraftPage.of(
-                caller(),
-                Optional.of(draft(List.of())),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of()));
+            DraftPage.of(caller(), Optional.of(draft(List.of())), List.of(), List.of(), List.of()));
     assertTrue(html.contains("2 sentences changed"), html);
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
@@ -226,11 +220,9 @@ class DraftPagesTest {
                 Optional.empty(),
                 List.of(new DraftRow("d0", "Changes to version 1", 1, DraftRow.State.ASIDE, 4)),
                 List.of(version(Status.IN_FORCE, false), version(Status.WAITS, false)),
-                List.of(TEMPLATE),
                 List.of()));
     assertTrue(html.contains("Start a draft"), html);
-    assertTrue(html.contains("value=\"children\""), html);
-    assertTrue(html.contains("The core, your original template"), html);
+
     assertTrue(html.contains("Continue draft"), html);
     assertTrue(html.contains("/policy/proposals/3"), html);
   }
@@ -531,7 +523,6 @@ class DraftPagesTest {
                 Optional.of(draft(1, List.of())),
                 List.of(),
                 List.of(version(Status.SCHEDULED, false)),
-                List.of(),
                 List.of()));
     assertTrue(html.contains("Version 2, which this draft is based on, was withdrawn"), html);
     assertTrue(html.contains("Version 3 takes effect on 1 February 2026."), html);

@@ -1,7 +1,7 @@
 package org.candour.web.policy.parts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -23,19 +23,20 @@ import org.candour.application.policy.DraftView;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.UploadContext;
 import org.candour.config.form.EditTarget;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
+import org.candour.web.policy.PolicyReader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The policy editor")
 class PolicySectionPageFactoryTest {
@@ -84,7 +85,8 @@ class PolicySectionPageFactoryTest {
     for (OpenDraft draft : drafts().toList()) {
       for (SectionEditRequest request : requests(draft)) {
         EditTarget target = request.target(draft.read().text().orElseThrow());
-        if (done.add(shape(draft, request, target))) {
+        if (target.editor() != EditTarget.EditorKind.ELSEWHERE
+            && done.add(shape(draft, request, target))) {
           looks.add(form(draft, request, target));
         }
       }
@@ -92,27 +94,62 @@ class PolicySectionPageFactoryTest {
     assertTrue(looks.stream().anyMatch(page -> page.contains("What does your document say?")));
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#partnerships")
-  @Tag("long")
-  void a_draft_with_an_error_has_its_chapters_and_the_form_of_a_step(CasePageFixture scene) {
-    OpenDraft draft = draft(scene, PolicySectionPageFactoryTest::withError);
-    renderValid(draft, "chapters.vm", ChaptersPage.of(draft, "days"));
-    for (PolicyChapter chapter : draft.policy().chapters()) {
-      String page = renderValid(draft, "chapter.vm", ChapterPage.of(draft, chapter));
-      assertFalse(page.contains("nobody-known\""), chapter.title());
+  @Test
+  void a_draft_with_an_error_can_be_read_and_has_its_settings_by_name() {
+    OpenDraft draft =
+        draft(
+            CasePageFixture.partnerships().findFirst().orElseThrow(),
+            PolicySectionPageFactoryTest::withError);
+    PolicyReader reader =
+        PolicyReader.ofDraft(draft.caller(), draft.read(), draft.readingUrl(), "");
+
+    assertThat(renderValid(draft, "home.vm", EditorHomePage.of(draft, "1")))
+        .contains("part?at=retention\">Retention<", "fix errors", "Undo")
+        .doesNotContain("Agenda");
+    for (String section : List.of("", "readings", "all")) {
+      PolicyReader.View view = reader.open(draft.page("Read"), section, "").orElseThrow();
+      assertThat(TestPageRenderer.page(view.template(), view.page(), view.model()))
+          .contains(">Draft");
     }
-    SectionEditRequest step =
-        requests(draft).stream()
-            .filter(request -> request.at().contains(".steps."))
+  }
+
+  @Test
+  void the_address_of_a_deleted_form_leads_to_the_page_that_does_its_job() {
+    OpenDraft draft = drafts().findFirst().orElseThrow();
+    EditablePolicy policy = draft.read().text().orElseThrow();
+    PolicyPath step =
+        policy.paths().stream()
+            .filter(path -> path.isStep() && path.isWithin("reviews"))
             .findFirst()
             .orElseThrow();
-    form(draft, step, step.target(draft.read().text().orElseThrow()));
+    Map.of(
+            "-",
+            draft.chaptersUrl(),
+            "reviews~add",
+            draft.url() + "/another-review",
+            "bodies",
+            draft.overviewUrl("panels"),
+            "bodies~add",
+            draft.builderUrl("bodies"),
+            "national_rules",
+            draft.url() + "/text",
+            step.parent().parent() + "~only",
+            draft.pathwayUrl(step.text()),
+            step + ".within",
+            draft.builderUrl(step.text()),
+            step + ".asks~add",
+            draft.builderUrl(step + ".asks"))
+        .forEach(
+            (spot, url) -> {
+              SectionEditRequest request = SectionEditRequest.of(spot);
+              assertEquals(EditTarget.EditorKind.ELSEWHERE, request.target(policy).editor(), spot);
+              assertEquals(url, request.elsewhereUrl(draft, policy), spot);
+            });
   }
 
   private static List<SectionEditRequest> requests(OpenDraft draft) {
     List<SectionEditRequest> requests = new ArrayList<>();
-    for (PolicyChapter chapter : draft.policy().chapters()) {
+    for (PolicyChapter chapter : draft.read().policy().orElseThrow().chapters()) {
       for (PolicyClause clause : chapter.allClauses().toList()) {
         for (PolicyStatement statement : clause.statements()) {
           requests.add(
@@ -139,7 +176,7 @@ class PolicySectionPageFactoryTest {
 
   private static String form(OpenDraft draft, SectionEditRequest request, EditTarget target) {
     if (target.editor() == EditTarget.EditorKind.LIST) {
-      String list = renderValid(draft, "list.vm", SectionListPage.of(draft, target));
+      String list = renderValid(draft, "list.vm", SectionListPage.of(draft, target, ""));
       if (!target.part().isEmpty()) {
         SectionEditRequest adding = new SectionEditRequest(target.at(), "", true, false);
         part(draft, adding);

@@ -26,7 +26,7 @@ class SectionEditRequestTest {
   @ParameterizedTest
   @MethodSource("drafts")
   void theUrlOfAFormLeadsBackToIt(OpenDraft draft) {
-    Sample.everyTenth(draft.policy().clauses().toList())
+    Sample.everyTenth(draft.read().policy().orElseThrow().clauses().toList())
         .forEach(
             clause ->
                 clause
@@ -46,7 +46,8 @@ class SectionEditRequestTest {
   private static void assertRoundTrips(OpenDraft draft, SectionEditRequest request) {
     EditablePolicy policy = draft.read().text().orElseThrow();
     EditTarget target = request.target(policy);
-    if (target.editor() != EditTarget.EditorKind.LIST) {
+    if (target.editor() != EditTarget.EditorKind.LIST
+        && target.editor() != EditTarget.EditorKind.ELSEWHERE) {
       String address = request.actionUrl(draft, policy);
       SectionEditRequest again =
           SectionEditRequest.of(address.substring(address.lastIndexOf('/') + 1));

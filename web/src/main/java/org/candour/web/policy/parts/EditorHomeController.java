@@ -1,0 +1,43 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+
+/** Shows the editor's first page, which leads to everything that can be changed. */
+@Path("p/{partnership}/policy/draft/chapters")
+@Controller
+@RequestScoped
+public class EditorHomeController extends AbstractController {
+  @Inject DraftLoader drafts;
+
+  @GET
+  public Response show(
+      @QueryParam("q") @DefaultValue("") String query,
+      @QueryParam("saved") @DefaultValue("") String saved) {
+    OpenDraft draft = drafts.open(caller());
+    return query.isBlank()
+        ? PageResponses.show(
+            "policy/parts/home.vm",
+            draft.page("Change your policy"),
+            EditorHomePage.of(draft, saved))
+        : PageResponses.redirectTo(draft.readingUrl() + "?q=" + Urls.encode(query));
+  }
+
+  /** Redirects a released URL. */
+  @GET
+  @Path("{chapter}")
+  public Response chapter(@PathParam("chapter") String id) {
+    return PageResponses.redirectTo(
+        drafts.open(caller()).readingUrl() + "?section=" + Urls.encode(id));
+  }
+}
