@@ -1183,7 +1183,7 @@ components:
           merge-organisations: "#/components/schemas/MergeOrganisations"
           throw-away: "#/components/schemas/ThrowDraftAway"
     AnswerDraftQuestions:
-      description: Answers questions from the draft's review, and saves the automatic repairs to its examples.
+      description: Answers questions from the draft's review. It also records the new result of each failing example, and removes those that cannot run, even if `answers` is empty.
       type: object
       required: [do, revision]
       additionalProperties: false
@@ -1213,14 +1213,14 @@ components:
     DraftReview:
       x-record: org.candour.api.policy.DraftReviewResponse
       properties:
-        examplesRepaired: { description: The number of examples that `answer` will update without a question. }
+        examplesRepaired: { description: The number of examples that `answer` will update or remove. }
     PolicyChangeLine:
       x-record: org.candour.config.review.ChangeLine
       properties:
         effect: { description: "What it would do to the first 300 live cases if they were moved, or empty." }
     NationalRuleDeparture:
       x-record: org.candour.api.policy.DraftReviewResponse$DepartureResponse
-      description: A national rule that is weakened or removed. From API version 2026-12-26, it needs a reason before the draft is sent.
+      description: A national rule that is weakened or removed. From API version 2026-12-26, it needs a reason before the draft is sent, unless it only passes to another person or group.
     WordingMismatch:
       x-record: org.candour.api.policy.DraftReviewResponse$MismatchResponse
     DraftQuestion:

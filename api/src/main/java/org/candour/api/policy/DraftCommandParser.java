@@ -13,7 +13,6 @@ import org.candour.application.policy.DraftView;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
-import org.candour.config.review.DraftReview;
 import org.candour.config.review.DraftReviewService;
 import org.candour.config.review.OrganisationMerge;
 
@@ -79,21 +78,22 @@ record DraftCommandParser(
                         answer.optionalNarrative("text").orElse(""))))
         .forEach(answer -> answers.put(answer.getKey(), answer.getValue()));
     json.validate();
-    DraftReview review =
+    PolicyText seen = text(revision);
+    DraftQuestions questions =
         reviews
-            .review(user, draft.base(), text(revision))
+            .compare(user, draft.base(), seen)
+            .map(DraftQuestions::about)
             .orElseThrow(
                 () ->
                     InvalidRequestException.of(
                         "revision", "Fix this revision’s validation errors first."));
-    review
-        .questions()
+    questions
         .validate(answers)
         .forEach(
             (question, error) ->
                 json.addError("answers", "has a problem at “" + question + "”.", error + "."));
     json.validate();
-    return revise(revision, review.apply(answers));
+    return revise(revision, reviews.withExamplesRepaired(user, questions.apply(seen, answers)));
   }
 
   private PolicyDraftCommand merge(JsonRequest json) {

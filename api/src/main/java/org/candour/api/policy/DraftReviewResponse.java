@@ -1,5 +1,6 @@
 package org.candour.api.policy;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
@@ -7,13 +8,13 @@ import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestion;
-import org.candour.config.review.DraftReview;
+import org.candour.config.review.DraftQuestions;
 
 /**
  * The changes in a draft or a proposed version, and what its author has yet to answer.
  *
  * @param changes one line for each change, riskiest first
- * @param examplesRepaired the number of examples that answering will also update
+ * @param examplesRepaired the number of examples that answering will also update or remove
  */
 public record DraftReviewResponse(
     List<ChangeLine> changes,
@@ -45,9 +46,12 @@ public record DraftReviewResponse(
   }
 
   static DraftReviewResponse of(
-      DraftComparison comparison, Optional<LiveCaseEffects> effects, Optional<DraftReview> review) {
+      DraftComparison comparison,
+      Optional<LiveCaseEffects> effects,
+      DraftQuestions questions,
+      int examplesRepaired) {
     return new DraftReviewResponse(
-        comparison.lines(effects),
+        comparison.lines(effects).stream().sorted(Comparator.comparing(ChangeLine::risk)).toList(),
         comparison.departures().stream()
             .map(
                 found ->
@@ -57,8 +61,7 @@ public record DraftReviewResponse(
         comparison.mismatches().stream()
             .map(found -> new MismatchResponse(found.rule(), found.text(), found.message()))
             .toList(),
-        review.stream()
-            .flatMap(found -> found.questions().all().stream())
+        questions.all().stream()
             .map(
                 open ->
                     new QuestionResponse(
@@ -69,6 +72,6 @@ public record DraftReviewResponse(
                         Optional.of(open.textLabel()).filter(label -> !label.isEmpty()),
                         open.required()))
             .toList(),
-        review.map(found -> found.repair().repaired()).orElse(0));
+        examplesRepaired);
   }
 }

@@ -35,7 +35,9 @@ import org.candour.application.policy.SetAsideDraftView;
 import org.candour.application.policy.VersionService;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
-import org.candour.config.review.DraftReview;
+import org.candour.config.repair.ExampleChanges;
+import org.candour.config.review.DraftComparison;
+import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReviewService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
@@ -114,11 +116,18 @@ public class DraftsResource extends AbstractResource {
   public DraftReviewResponse review(@PathParam("draft") String draft) {
     TenantUser user = user();
     DraftView view = requireDraft(draft);
-    Optional<DraftReview> review = reviews.review(user, view.base(), view.policy());
-    if (review.isEmpty()) {
+    Optional<DraftComparison> comparison = reviews.compare(user, view.base(), view.policy());
+    if (comparison.isEmpty()) {
       return DraftReviewResponse.none();
     }
-    return DraftReviewResponse.of(review.get().comparison(), reviews.effects(user, view), review);
+    ExampleChanges repairs =
+        ExampleChanges.between(
+            view.policy().examples(), reviews.withExamplesRepaired(user, view.policy()).examples());
+    return DraftReviewResponse.of(
+        comparison.get(),
+        reviews.effects(user, view),
+        DraftQuestions.about(comparison.get()),
+        repairs.updated().size() + repairs.removed().size());
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */

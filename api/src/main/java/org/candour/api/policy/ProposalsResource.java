@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.PolicyVersionCommand;
@@ -19,6 +18,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReviewService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -80,7 +80,7 @@ public class ProposalsResource extends AbstractResource {
         .map(
             comparison ->
                 DraftReviewResponse.of(
-                    comparison, dryRunService.preview(user, view), Optional.empty()))
+                    comparison, dryRunService.preview(user, view), DraftQuestions.none(), 0))
         .orElse(DraftReviewResponse.none());
   }
 

@@ -30,7 +30,6 @@ import org.candour.config.cli.PolicyCommand;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
-import org.candour.config.review.DraftReview;
 import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -89,11 +88,7 @@ class PolicyTutorialTest {
       done(installation.sandboxes(office.now()).begin(author(office), draft.draft().id()));
 
       DraftQuestions questions =
-          DraftReview.of(
-                  DraftComparison.of(template, draft.policy().text()).orElseThrow(),
-                  draft.policy().examples(),
-                  today)
-              .questions();
+          DraftQuestions.about(DraftComparison.of(template, draft.policy().text()).orElseThrow());
       assertThat(questions.all())
           .extracting(DraftQuestion::kind)
           .containsOnly(DraftQuestion.Kind.NATIONAL_RULE);

@@ -114,7 +114,7 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
   }
 
   /** Returns the id of the example that contains a path; empty if there is none. */
-  public static String id(String path) {
+  private static String id(String path) {
     Matcher part = PART.matcher(path);
     return part.matches() ? part.group(1) : "";
   }

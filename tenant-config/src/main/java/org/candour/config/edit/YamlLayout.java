@@ -109,6 +109,24 @@ public final class YamlLayout {
     return yaml.substring(0, key.from()) + name + yaml.substring(key.to());
   }
 
+  /** Returns the smallest node that contains everything that differs in another document. */
+  public PolicyPath difference(YamlLayout other) {
+    YamlSpan own = root;
+    YamlSpan theirs = other.root;
+    while (own.parts().size() == theirs.parts().size()) {
+      List<YamlSpan> differing =
+          own.parts().stream()
+              .filter(part -> !text(part.path()).equals(other.text(part.path())))
+              .toList();
+      if (differing.size() != 1 || !other.has(differing.get(0).path())) {
+        break;
+      }
+      own = differing.get(0);
+      theirs = other.at(own.path());
+    }
+    return PolicyPath.of(own.path());
+  }
+
   /** Returns every path, in document order. */
   public List<String> paths() {
     return paths;

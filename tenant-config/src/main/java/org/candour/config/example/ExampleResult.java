@@ -2,7 +2,6 @@ package org.candour.config.example;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.candour.config.error.SourceLocation;
 
@@ -14,8 +13,6 @@ import org.candour.config.error.SourceLocation;
  * @param now the actual values that differ, by path under {@code then}; an empty path cannot be
  *     written back
  * @param about the rules behind the differences, the decisive one first
- * @param barred the document path of an action that was unexpectedly refused, or of a meeting that
- *     was not quorate
  */
 public record ExampleResult(
     String id,
@@ -25,7 +22,6 @@ public record ExampleResult(
     List<String> differences,
     Map<List<String>, Object> now,
     List<String> about,
-    Optional<String> barred,
     Status status) {
   /** Whether an example was run, and what it showed. */
   public enum Status {
@@ -44,20 +40,18 @@ public record ExampleResult(
         List.of("This example was not run because the others took too long. Run fewer at a time."),
         Map.of(),
         List.of(),
-        Optional.empty(),
         Status.NOT_RUN);
   }
 
   ExampleResult(Example example, List<String> differences) {
-    this(example, differences, Map.of(), List.of(), Optional.empty());
+    this(example, differences, Map.of(), List.of());
   }
 
   ExampleResult(
       Example example,
       List<String> differences,
       Map<List<String>, Object> now,
-      List<String> about,
-      Optional<String> barred) {
+      List<String> about) {
     this(
         example.id(),
         example.name(),
@@ -66,7 +60,6 @@ public record ExampleResult(
         differences,
         now,
         about,
-        barred,
         differences.isEmpty() ? Status.PASSED : Status.FAILED);
   }
 

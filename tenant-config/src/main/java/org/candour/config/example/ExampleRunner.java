@@ -72,12 +72,7 @@ public final class ExampleRunner {
       ExpectationComparison comparing = new ExpectationComparison(run, whole, reply);
       List<String> differences = comparing.differences();
       return new ExampleResult(
-          example,
-          differences,
-          comparing.actualValues(),
-          comparing.relatedRules(),
-          Optional.of(whole.when().location().path())
-              .filter(path -> !differences.isEmpty() && comparing.isBlocked()));
+          example, differences, comparing.actualValues(), comparing.relatedRules());
     } catch (InvalidExampleException e) {
       return new ExampleResult(example, List.of(String.valueOf(e.getMessage())));
     }
@@ -118,7 +113,6 @@ public final class ExampleRunner {
             .map(ExpectationComparison::ruleIdOrKind)
             .distinct()
             .sorted()
-            .toList(),
-        Optional.of(action.location().path()));
+            .toList());
   }
 }

@@ -60,13 +60,6 @@ final class ExpectationComparison {
     return new DifferenceRuleFinder(example.then(), reply).rules(now);
   }
 
-  /** Returns whether the action was refused or a meeting unexpectedly lacks attendees. */
-  boolean isBlocked() {
-    return !reply.refused().isEmpty()
-        || "not quorate".equals(now.get(List.of("quorum")))
-        || now.containsKey(List.of("missing"));
-  }
-
   /** Returns the ids of the rules that refused the action. */
   private Set<String> refusingRules(Set<String> expected) {
     return reply.refused().stream()

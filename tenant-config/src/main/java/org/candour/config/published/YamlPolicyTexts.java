@@ -203,7 +203,7 @@ public class YamlPolicyTexts implements PolicyTextService {
                     ? comparison.departures()
                     : comparison.departuresWithoutObstacles())
         .flatMap(List::stream)
-        .filter(departure -> departure.reason().isEmpty())
+        .filter(Departure::needsReason)
         .filter(
             departure ->
                 strictness.includes(Strictness.RELEASE_1_1) || departure.earlierReason().isEmpty())
@@ -213,7 +213,7 @@ public class YamlPolicyTexts implements PolicyTextService {
 
   @Override
   public List<String> examplesChanged(String was, String is) {
-    return ExampleChanges.between(was, is);
+    return ExampleChanges.between(was, is).sentences();
   }
 
   @Override

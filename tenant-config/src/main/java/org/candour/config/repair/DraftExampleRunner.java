@@ -11,7 +11,6 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.error.FrameworkError;
-import org.candour.config.example.Example;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.example.ExampleSuite;
 import org.candour.domain.framework.Framework;
@@ -80,31 +79,13 @@ public record DraftExampleRunner(
         : new FrameworkReader().examples(framework, yaml.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns the failures among the examples that cover any of these rules. */
-  public List<ExampleResult> failing(Collection<String> rules) {
-    return examples.all().stream()
-        .filter(example -> example.rules().stream().anyMatch(rules::contains))
-        .map(examples.runner(framework, calendar)::result)
-        .filter(result -> !result.passed())
-        .toList();
-  }
-
   /** Returns the failures among the examples with these ids. */
-  public List<ExampleResult> failingOf(Collection<String> ids) {
+  List<ExampleResult> failingOf(Collection<String> ids) {
     return examples.all().stream()
         .filter(example -> ids.contains(example.id()))
         .map(examples.runner(framework, calendar)::result)
         .filter(result -> !result.passed())
         .toList();
-  }
-
-  /** Returns the failures of one example, including all its rows. */
-  List<ExampleResult> failingOf(String id) {
-    return failingOf(
-        examples.all().stream()
-            .map(Example::id)
-            .filter(exampleId -> exampleId.equals(id) || exampleId.startsWith(id + "["))
-            .toList());
   }
 
   /** Returns the examples that failed, and any that were not started within the time limit. */

@@ -1,29 +1,37 @@
 package org.candour.config.repair;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.tree.PolicyNode;
 
-/** Describes the differences between the examples of two versions, by title. */
-public final class ExampleChanges {
-  private ExampleChanges() {}
-
-  /** Lists the examples added, changed and removed. An unparseable text counts as having none. */
-  public static List<String> between(String oldText, String newText) {
+/** The titles of the examples that differ between two versions. */
+public record ExampleChanges(List<String> added, List<String> updated, List<String> removed) {
+  /** Compares two texts. An unparseable text counts as having no examples. */
+  public static ExampleChanges between(String oldText, String newText) {
     PolicyNode before = examples(oldText);
     PolicyNode now = examples(newText);
-    List<String> changes = new ArrayList<>();
-    for (String id : now.keysWith(before)) {
-      if (!before.has(id)) {
-        changes.add(title(now.get(id)) + " is new.");
-      } else if (!now.has(id)) {
-        changes.add(title(before.get(id)) + " was removed.");
-      } else if (!before.get(id).equals(now.get(id))) {
-        changes.add(title(now.get(id)) + " has changed.");
-      }
-    }
-    return List.copyOf(changes);
+    return new ExampleChanges(
+        titles(now, example -> !before.has(example.key())),
+        titles(
+            now,
+            example -> before.has(example.key()) && !before.get(example.key()).equals(example)),
+        titles(before, example -> !now.has(example.key())));
+  }
+
+  /** Returns one sentence for each example. */
+  public List<String> sentences() {
+    return Stream.of(
+            added.stream().map(title -> title + " is new."),
+            updated.stream().map(title -> title + " has changed."),
+            removed.stream().map(title -> title + " was removed."))
+        .flatMap(sentences -> sentences)
+        .toList();
+  }
+
+  private static List<String> titles(PolicyNode examples, Predicate<PolicyNode> test) {
+    return examples.children().stream().filter(test).map(ExampleChanges::title).toList();
   }
 
   private static PolicyNode examples(String yaml) {

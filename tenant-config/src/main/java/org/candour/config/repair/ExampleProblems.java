@@ -9,8 +9,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.proof.ByteString;
 
 /**
- * The problems in a draft's examples, which block its submission. Both the checks page and the
- * refusal use this, so they always agree.
+ * The problems in a draft's examples, which block its submission.
  *
  * @param frameworkErrors the validation errors in the examples
  * @param failing the examples that fail, or were not run
@@ -21,8 +20,7 @@ public record ExampleProblems(List<FrameworkError> frameworkErrors, List<Example
     failing = List.copyOf(failing);
   }
 
-  /** Returns no problems, as when the policy itself has errors and no example can be run. */
-  public static ExampleProblems none() {
+  private static ExampleProblems none() {
     return new ExampleProblems(List.of(), List.of());
   }
 
@@ -43,10 +41,5 @@ public record ExampleProblems(List<FrameworkError> frameworkErrors, List<Example
       PassingExamplesCache.add(key);
     }
     return problems;
-  }
-
-  /** Counts the examples that were not started within the time limit. */
-  public long notRun() {
-    return failing.stream().filter(result -> !result.wasRun()).count();
   }
 }

@@ -17,7 +17,7 @@ import org.candour.domain.time.LondonTime;
  * Keeps example titles accurate. When an expectation changes, the title records the old title and
  * the new outcome.
  */
-public final class ExampleTitles {
+final class ExampleTitles {
   private static final Pattern CHANGED = Pattern.compile("Until changed: “(.*)”[.] Now: .*");
   private static final Pattern DAY = Pattern.compile("(\\d{4}-\\d{2}-\\d{2}).*");
 
@@ -34,7 +34,7 @@ public final class ExampleTitles {
   private ExampleTitles() {}
 
   /** Returns the title to use once the actual outcome is accepted. */
-  public static String updatedTitle(ExampleResult result) {
+  private static String updatedTitle(ExampleResult result) {
     if (isStillAccurate(result)) {
       return result.name();
     }

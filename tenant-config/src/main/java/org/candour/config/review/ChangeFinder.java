@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
@@ -16,17 +17,23 @@ import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ReturnQuestions;
 import org.candour.config.form.SectionNames;
 import org.candour.config.form.SharedRule;
+import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.review.ChangeLine.Found;
+import org.candour.config.review.ChangeLine.Kind;
 import org.candour.config.review.ChangeLine.Risk;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
@@ -105,17 +112,11 @@ final class ChangeFinder {
                   + " merges into "
                   + after.breadcrumb("agencies." + merge.successor())
                   + ", with its seats, people and open work",
+              Kind.REMOVED,
               Risk.REMOVAL,
               difference ->
                   difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS
                       && difference.owes().equals(heir)));
-    }
-    for (Obstacle obstacle : comparison.obstacles()) {
-      add(
-          obstacle.step().child("after"),
-          Risk.SETTING,
-          in(obstacle.step()) + obstacle.description(),
-          true);
     }
     compareSection(PolicyPath.ROOT);
     compareUnattachedRules();
@@ -175,12 +176,23 @@ final class ChangeFinder {
     compareRule(at, at);
   }
 
-  /** Returns whether a step's order changed only because a new step was put before it. */
+  /** Returns whether a step's order changed with a step or outcome that was added or removed. */
   private boolean followsInsertion(PolicyPath at, String key) {
-    return key.equals("after")
-        && at.stepIn(comparison.framework()).stream()
-            .flatMap(step -> step.guard().after().stream())
-            .anyMatch(way -> !before.has(at.parent().child(way.step())));
+    return (key.equals("after") || key.equals("after one of"))
+        && (waitsForOneMissing(at, comparison.framework(), comparison.oldFramework())
+            || waitsForOneMissing(at, comparison.oldFramework(), comparison.framework()));
+  }
+
+  private static boolean waitsForOneMissing(PolicyPath at, Framework own, Framework other) {
+    return at.stepIn(own).stream()
+        .flatMap(step -> StepGraph.links(step).stream())
+        .anyMatch(
+            link ->
+                at.parent()
+                    .child(link.step())
+                    .stepIn(other)
+                    .filter(step -> UnreachableSteps.outcomes(step).containsAll(link.outcomes()))
+                    .isEmpty());
   }
 
   /** Returns whether a step lost the wording of its event only because that named its owner. */
@@ -225,14 +237,21 @@ final class ChangeFinder {
       PolicyNode was = old.get(id);
       PolicyNode is = now.get(id);
       if (!was.exists()) {
-        // A source document only serves citations, so it ranks below the change that cites it.
-        add(
-            path,
-            at.text().equals("documents") ? Risk.WORDING : Risk.ADDITION,
-            in(at) + "new " + kind + " “" + name(is, id) + "”" + describeNew(path),
-            true);
+        if (!comesWithAnother(path)) {
+          add(
+              path,
+              Risk.ADDITION,
+              in(at) + "new " + kind + " “" + name(is, id) + "”" + describeNew(path),
+              true);
+        }
       } else if (!is.exists()) {
         add(path, Risk.REMOVAL, in(at) + kind + " “" + name(was, id) + "” is removed", true);
+      } else if (is.has("replaced by") && !was.has("replaced by")) {
+        add(
+            path,
+            Risk.REMOVAL,
+            in(at) + kind + " “" + name(was, id) + "” is no longer asked for",
+            true);
       } else if (was.isMapping() && is.isMapping() && before.has(path) && after.has(path)) {
         if (!was.equals(is)) {
           compareSection(path);
@@ -247,6 +266,22 @@ final class ChangeFinder {
         add(path, Risk.SETTING, in(at) + kind + " “" + name(is, id) + "” has changed", true);
       }
     }
+  }
+
+  /**
+   * Returns whether a new item is part of another edit: the source that a change cites, or the
+   * progress report and impact check of a new action plan.
+   */
+  private boolean comesWithAnother(PolicyPath added) {
+    if (added.parent().text().equals("documents")) {
+      return comparison.framework().rules().values().stream()
+          .anyMatch(rule -> rule.cites().document().equals(after.at(added).text()));
+    }
+    PolicyNode step = after.at(added);
+    return added.isStep()
+        && (step.has("reports on actions") || step.get("for each").is("completed action"))
+        && after.at(added.parent()).children().stream()
+            .anyMatch(plan -> plan.get("makes").is("actions") && !before.has(plan.path()));
   }
 
   private String name(PolicyNode member, String id) {
@@ -267,11 +302,11 @@ final class ChangeFinder {
                           .findFirst()
                           .map(deadline -> ", due " + deadline)
                           .orElse("")
-                      + waitingFor(path))
+                      + listed(", before ", followers(path, link -> true)))
           .orElse("");
     }
     if (path.text().matches(".*\\.(options|outcomes)\\.[^.]+")) {
-      return after.at(path).get("closes").is("yes") ? ", which ends the review" : "";
+      return describeOutcome(path.parent().parent(), path.key());
     }
     int steps = after.at(path.child("steps")).keys().size();
     int seats = after.at(path.child("seats")).keys().size();
@@ -279,16 +314,37 @@ final class ChangeFinder {
     return steps + seats == 0 ? "" : ", with " + Plural.count(steps + seats, noun);
   }
 
-  private String waitingFor(PolicyPath added) {
-    List<String> waiting =
-        added.pathwayIn(comparison.framework()).stream()
-            .flatMap(review -> review.steps().stream())
-            .filter(
-                step ->
-                    step.guard().prerequisites().anyMatch(link -> link.step().equals(added.key())))
-            .map(step -> "“" + step.name() + "”")
+  private String describeOutcome(PolicyPath at, String outcome) {
+    Optional<OutcomeEffect> effect =
+        at.stepIn(comparison.framework()).map(step -> step.effect(outcome));
+    if (effect.filter(OutcomeEffect::closes).isPresent()) {
+      return ", which ends the review";
+    }
+    List<Step> again =
+        effect.stream()
+            .flatMap(found -> found.reopens().stream())
+            .flatMap(id -> at.parent().child(id).stepIn(comparison.framework()).stream())
             .toList();
-    return waiting.isEmpty() ? "" : ", before " + Sentence.and(waiting);
+    return listed(", which goes back to ", again)
+        + listed(", which leads to ", followers(at, link -> link.outcomes().contains(outcome)));
+  }
+
+  /** Returns the steps that wait for the one at a path, by a link that passes the test. */
+  private List<Step> followers(PolicyPath at, Predicate<After> test) {
+    return at.pathwayIn(comparison.framework()).stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(step -> !step.isReplaced())
+        .filter(
+            step ->
+                StepGraph.links(step).stream()
+                    .anyMatch(link -> link.step().equals(at.key()) && test.test(link)))
+        .toList();
+  }
+
+  private static String listed(String lead, List<Step> steps) {
+    return steps.isEmpty()
+        ? ""
+        : lead + Sentence.and(steps.stream().map(step -> "“" + step.name() + "”").toList());
   }
 
   private void compareSetting(PolicyPath at, String key, List<String> keys) {
@@ -451,7 +507,7 @@ final class ChangeFinder {
   }
 
   private void compareRule(PolicyPath at, Rule old, Rule now) {
-    String subject = at.isRoot() ? "Rule " + now.id() + ": " : in(at);
+    String subject = at.isRoot() ? "“" + WordDiff.shorten(now.text()) + "”: " : in(at);
     if (old.level() != now.level() || !old.setAside().equals(now.setAside())) {
       add(
           at,
@@ -507,6 +563,14 @@ final class ChangeFinder {
     }
   }
 
+  private static Kind kind(Risk risk) {
+    return switch (risk) {
+      case ADDITION -> Kind.ADDED;
+      case REMOVAL -> Kind.REMOVED;
+      default -> Kind.CHANGED;
+    };
+  }
+
   private String in(PolicyPath at) {
     String trail = (after.has(at) ? after : before).breadcrumb(at);
     return trail.isEmpty() ? "" : trail + ": ";
@@ -528,8 +592,13 @@ final class ChangeFinder {
             : List.<Framework>of()) {
       String review =
           at.pathwayIn(framework).filter(type -> !type.isOfCase()).map(ReviewType::name).orElse("");
-      at.stepIn(framework)
-          .ifPresent(
+      // A new step also answers for what happens to the steps that now wait for it.
+      Stream.concat(
+              at.stepIn(framework).stream(),
+              at.isStep() && !before.has(at)
+                  ? followers(at, link -> true).stream()
+                  : Stream.empty())
+          .forEach(
               step ->
                   Stream.of(step.name(), step.taskName())
                       .forEach(name -> steps.add(List.of(review, name))));
@@ -537,6 +606,7 @@ final class ChangeFinder {
     found.add(
         new Found(
             Sentence.capitalise(text),
+            kind(risk),
             national ? Risk.NATIONAL_RULE : risk,
             difference ->
                 steps.contains(List.of(difference.review(), difference.step()))

@@ -3,12 +3,16 @@ package org.candour.config.review;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.dryrun.CaseDifference;
 
 /**
@@ -30,14 +34,27 @@ public record ChangeLine(String text, Risk risk, String effect) {
     WORDING
   }
 
+  /** What a change does, in the order in which the approver reads. */
+  public enum Kind {
+    ADDED,
+    REMOVED,
+    CHANGED;
+
+    public String label() {
+      return Sentence.capitalise(name().toLowerCase(Locale.UK));
+    }
+  }
+
   /**
    * A change before its effect is known.
    *
    * @param causes tests whether a difference in a live case is due to it
    */
-  record Found(String text, Risk risk, Predicate<CaseDifference> causes) {}
+  record Found(String text, Kind kind, Risk risk, Predicate<CaseDifference> causes) {}
 
-  static List<ChangeLine> ranked(List<Found> changes, Optional<LiveCaseEffects> effects) {
+  /** Groups the changes by kind, each group with its riskiest first. */
+  static Map<Kind, List<ChangeLine>> grouped(
+      List<Found> changes, Optional<LiveCaseEffects> effects) {
     List<List<CaseDifference>> cases = effects.map(LiveCaseEffects::cases).orElse(List.of());
     List<Found> all = new ArrayList<>(changes);
     cases.stream()
@@ -51,15 +68,23 @@ public record ChangeLine(String text, Risk risk, String effect) {
                 all.add(
                     new Found(
                         "“" + step + "” is affected by the other changes",
+                        Kind.CHANGED,
                         Risk.AFFECTS_CASES,
                         difference ->
                             difference.step().equals(step)
                                 && changes.stream()
                                     .noneMatch(change -> change.causes().test(difference)))));
-    return all.stream()
-        .map(change -> of(change, cases))
-        .sorted(Comparator.comparing(ChangeLine::risk))
-        .toList();
+    Map<Kind, List<ChangeLine>> groups = new EnumMap<>(Kind.class);
+    for (Found change : all) {
+      groups.computeIfAbsent(change.kind(), kind -> new ArrayList<>()).add(of(change, cases));
+    }
+    groups.values().forEach(lines -> lines.sort(Comparator.comparing(ChangeLine::risk)));
+    return groups;
+  }
+
+  /** Returns the lines of every group, in order. */
+  public static List<ChangeLine> all(Map<Kind, List<ChangeLine>> groups) {
+    return groups.values().stream().flatMap(List::stream).toList();
   }
 
   private static ChangeLine of(Found change, List<List<CaseDifference>> cases) {

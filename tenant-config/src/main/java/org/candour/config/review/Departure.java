@@ -34,6 +34,11 @@ public record Departure(
     fingerprints = Set.copyOf(fingerprints);
   }
 
+  /** Returns whether the draft cannot be sent until its author gives a reason. */
+  public boolean needsReason() {
+    return !ownerOnly && reason.isEmpty();
+  }
+
   /** Returns the refusal for sending the draft with no reason. */
   public Reason refusal() {
     return Reason.input(

@@ -1,10 +1,14 @@
 package org.candour.config.review;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
+import org.candour.config.TemplateCatalogue;
 import org.candour.config.UploadContext;
+import org.candour.config.edit.OriginMarker;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PlainPolicy;
@@ -69,15 +73,14 @@ public final class DraftComparison {
 
   /** Returns the national rules that the draft weakens or removes. */
   public List<Departure> departures() {
-    return new NationalRules(oldFramework(), oldText(), framework(), text())
-        .departures(obstacles());
+    return new NationalRules(this).departures(obstacles());
   }
 
   /**
    * Leaves out new prerequisites and conditions, for which older API clients need give no reason.
    */
   public List<Departure> departuresWithoutObstacles() {
-    return new NationalRules(oldFramework(), oldText(), framework(), text()).departures(List.of());
+    return new NationalRules(this).departures(List.of());
   }
 
   List<Obstacle> obstacles() {
@@ -101,9 +104,24 @@ public final class DraftComparison {
             : PolicyChanges.between(before, now).all());
   }
 
-  /** Returns one line for each change, riskiest first. */
+  /** Returns one line for each edit, grouped by what it does. */
+  public Map<ChangeLine.Kind, List<ChangeLine>> changes(Optional<LiveCaseEffects> effects) {
+    return ChangeLine.grouped(new ChangeFinder(this).all(), effects);
+  }
+
+  /** Returns one line for each edit, additions first. */
   public List<ChangeLine> lines(Optional<LiveCaseEffects> effects) {
-    return ChangeLine.ranked(new ChangeFinder(this).all(), effects);
+    return ChangeLine.all(changes(effects));
+  }
+
+  /** Returns the template whose update the draft takes, if it takes one. */
+  Optional<YamlLayout> update() {
+    Optional<OriginMarker> had = OriginMarker.in(oldText().yaml());
+    return OriginMarker.in(text().yaml())
+        .filter(marker -> !had.equals(Optional.of(marker)))
+        .flatMap(OriginMarker::template)
+        .filter(TemplateCatalogue.ids()::contains)
+        .flatMap(template -> YamlLayout.of(TemplateCatalogue.current(template).text()));
   }
 
   List<PolicyChanges.Changed> sentences() {

@@ -35,8 +35,7 @@ public record DraftQuestion(
     NATIONAL_RULE,
     DROPPED_STEP,
     WORDING,
-    SHARED_RULE,
-    EXAMPLES
+    SHARED_RULE
   }
 
   /** One possible answer. */

@@ -4,16 +4,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
+import org.candour.config.tree.PolicyPath;
 
 /** The open questions about a draft, and the texts that result from answering them. */
 public final class DraftQuestions {
   /** The longest reason or wording that an answer can give. */
   public static final int MAX_TEXT = 2000;
+
+  private static final String NATIONAL_RULES = "national rules";
 
   private final List<Prompt> prompts;
 
@@ -25,25 +28,39 @@ public final class DraftQuestions {
     return new DraftQuestions(Stream.empty());
   }
 
-  /** Returns the questions about the policy itself. */
+  /** Returns the questions about a whole draft. */
   public static DraftQuestions about(DraftComparison comparison) {
-    return new DraftQuestions(PolicyPrompts.of(comparison, true).stream());
+    return new DraftQuestions(PolicyPrompts.of(comparison).stream());
   }
 
-  /** Returns the questions about the policy that one save has raised, and that cannot wait. */
+  /** Returns whether an edit touches a section that has a rule. No other can raise a question. */
+  public static boolean concernsRule(String before, String after) {
+    Optional<YamlLayout> was = YamlLayout.of(before);
+    Optional<YamlLayout> now = YamlLayout.of(after);
+    if (was.isEmpty() || now.isEmpty()) {
+      return false;
+    }
+    PolicyPath edited = was.get().difference(now.get());
+    return edited.isRoot()
+        || edited.isWithin(NATIONAL_RULES)
+        || Stream.concat(was.get().paths().stream(), now.get().paths().stream())
+            .filter(path -> path.endsWith(".rule"))
+            .map(path -> PolicyPath.of(path).parent())
+            .anyMatch(section -> edited.isWithin(section) || section.isWithin(edited));
+  }
+
+  /** Returns the questions that one save has raised. */
   public static DraftQuestions raisedBy(ParsedDraft base, ParsedDraft before, ParsedDraft after) {
-    List<Prompt> now = urgent(base, after);
+    List<Prompt> now = prompts(base, after);
     List<List<Object>> known =
         now.isEmpty()
             ? List.of()
-            : urgent(base, before).stream().map(DraftQuestions::identity).toList();
+            : prompts(base, before).stream().map(DraftQuestions::identity).toList();
     return new DraftQuestions(now.stream().filter(prompt -> !known.contains(identity(prompt))));
   }
 
-  private static List<Prompt> urgent(ParsedDraft base, ParsedDraft draft) {
-    return DraftComparison.of(base, draft)
-        .map(comparison -> PolicyPrompts.of(comparison, false))
-        .orElse(List.of());
+  private static List<Prompt> prompts(ParsedDraft base, ParsedDraft draft) {
+    return DraftComparison.of(base, draft).map(PolicyPrompts::of).orElse(List.of());
   }
 
   private static List<Object> identity(Prompt prompt) {
@@ -66,10 +83,18 @@ public final class DraftQuestions {
                         PolicyPrompts.shared(policy, rule.getKey(), rule.getValue()).stream())));
   }
 
-  /** Returns these questions, followed by one for each result of the examples that has changed. */
-  public DraftQuestions withExamples(DraftComparison comparison, ExampleRepair repair) {
-    return new DraftQuestions(
-        Stream.concat(prompts.stream(), new ExamplePrompts(comparison, repair).all().stream()));
+  /** Returns these questions with one reason asked for all the national rules, not one for each. */
+  public DraftQuestions withOneReason() {
+    List<Prompt> reasons =
+        prompts.stream()
+            .filter(prompt -> prompt.question().kind() == DraftQuestion.Kind.NATIONAL_RULE)
+            .toList();
+    return reasons.size() < 2
+        ? this
+        : new DraftQuestions(
+            Stream.concat(
+                Stream.of(PolicyPrompts.together(reasons)),
+                prompts.stream().filter(prompt -> !reasons.contains(prompt))));
   }
 
   public List<DraftQuestion> all() {
@@ -96,11 +121,6 @@ public final class DraftQuestions {
     return errors;
   }
 
-  /** Returns whether any required question is not among those with these ids. */
-  public boolean hasRequiredBeyond(Set<String> ids) {
-    return all().stream().anyMatch(question -> question.required() && !ids.contains(question.id()));
-  }
-
   /** Returns the required questions that the answers leave open. */
   public List<DraftQuestion> unanswered(Map<String, DraftQuestion.Answer> answers) {
     return all().stream()
@@ -112,22 +132,18 @@ public final class DraftQuestions {
       DraftQuestion question, Map<String, DraftQuestion.Answer> answers) {
     return Optional.ofNullable(answers.get(question.id()))
         .filter(
-            answer -> !(question.choices().isEmpty() ? answer.text() : answer.choice()).isEmpty())
-        .filter(answer -> !answer.choice().equals(ExamplePrompts.NO));
+            answer -> !(question.choices().isEmpty() ? answer.text() : answer.choice()).isEmpty());
   }
 
-  /** Applies valid answers to the texts that the questions were asked about. */
+  /** Applies valid answers to the text that the questions were asked about. */
   public PolicyText apply(PolicyText policy, Map<String, DraftQuestion.Answer> answers) {
     String text = policy.text();
-    String examples = policy.examples();
     for (Prompt prompt : prompts) {
       Optional<DraftQuestion.Answer> answer = answerTo(prompt.question(), answers);
-      if (answer.isPresent() && prompt.question().kind() == DraftQuestion.Kind.EXAMPLES) {
-        examples = prompt.edit().apply(examples, answer.get());
-      } else if (answer.isPresent()) {
+      if (answer.isPresent()) {
         text = prompt.edit().apply(text, answer.get());
       }
     }
-    return new PolicyText(text, examples);
+    return new PolicyText(text, policy.examples());
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.OptionRestriction;
@@ -44,6 +45,7 @@ final class NationalRules {
   private final Framework newFramework;
   private final EditablePolicy before;
   private final EditablePolicy after;
+  private final Optional<YamlLayout> update;
   private final Set<String> national;
   private final Map<String, Set<String>> changes = new LinkedHashMap<>();
   private final Map<String, String> places = new HashMap<>();
@@ -51,12 +53,12 @@ final class NationalRules {
   private final Map<String, Set<String>> values = new HashMap<>();
   private final Set<String> weakened = new HashSet<>();
 
-  NationalRules(
-      Framework oldFramework, EditablePolicy before, Framework newFramework, EditablePolicy after) {
-    this.oldFramework = oldFramework;
-    this.newFramework = newFramework;
-    this.before = before;
-    this.after = after;
+  NationalRules(DraftComparison comparison) {
+    this.oldFramework = comparison.oldFramework();
+    this.newFramework = comparison.framework();
+    this.before = comparison.oldText();
+    this.after = comparison.text();
+    this.update = comparison.update();
     this.national = in(oldFramework);
   }
 
@@ -243,7 +245,9 @@ final class NationalRules {
 
   private void compareKey(String rule, PolicyPath at, String key, PolicyNode old, PolicyNode now) {
     PolicyPath path = at.child(key);
-    if (staysRequired(at, key, now) || isStillReported(at, key, old, now)) {
+    if (isFromUpdate(path, now)
+        || staysRequired(at, key, now)
+        || isStillReported(at, key, old, now)) {
       return;
     }
     if (!old.exists() || old.is("not set") || old.is("no")) {
@@ -280,6 +284,13 @@ final class NationalRules {
               ? WordDiff.of(named(before, old), named(after, now))
               : "changed");
     }
+  }
+
+  /** The template is the source of the national rules, so what it says cannot weaken them. */
+  private boolean isFromUpdate(PolicyPath path, PolicyNode now) {
+    return update
+        .filter(template -> template.has(path.parent().text()) && template.node(path).equals(now))
+        .isPresent();
   }
 
   /** Whether a report only covers more reviews, or shows the same tables in other sections. */

@@ -25,6 +25,8 @@ import org.candour.domain.rule.Sentence;
 /**
  * Finds the new prerequisites and conditions on the statutory steps of one review type. Each is
  * reported on the first statutory step that it holds up, and not again on all that follow that one.
+ * Waiting for a step that the draft adds is no obstacle, unless one of its outcomes leaves the
+ * statutory step out.
  *
  * @param conditionChanged tests whether the step at a path has a different {@code when}
  */
@@ -80,7 +82,8 @@ record ObstacleFinder(
       Step old = before.step(step.id()).orElseThrow();
       String through =
           step.id().equals(target.id()) ? "" : "depends on " + quoted(step.id()) + ", which ";
-      Stream.concat(prerequisites(target, step), conditions(old, step).stream())
+      Stream.of(prerequisites(target, step), bypasses(step), conditions(old, step).stream())
+          .flatMap(ways -> ways)
           .forEach(how -> found.add(through + how));
       StepGraph.links(step).stream()
           .map(After::step)
@@ -94,11 +97,41 @@ record ObstacleFinder(
 
   private Stream<String> prerequisites(Step target, Step step) {
     return needs(step).stream()
+        .filter(any -> any.stream().noneMatch(this::isNew))
         .filter(
             any ->
                 !waitedFor(target.id(), any, new HashMap<>())
                     && !waitedFor(step.id(), any, new HashMap<>()))
         .map(any -> "now waits for " + Sentence.or(any.stream().map(this::quoted).toList()));
+  }
+
+  private boolean isNew(String step) {
+    return before.step(step).isEmpty();
+  }
+
+  /**
+   * Finds the outcomes of new steps after which a step is never asked for. A refused approval and
+   * an outcome that goes back only delay it.
+   */
+  private Stream<String> bypasses(Step step) {
+    return after.steps().stream()
+        .filter(gate -> isNew(gate.id()) && !(gate instanceof Step.Endorsement))
+        .filter(gate -> leadsTo(gate.id(), step))
+        .flatMap(
+            gate ->
+                UnreachableSteps.outcomes(gate).stream()
+                    .filter(outcome -> gate.effect(outcome).reopens().isEmpty())
+                    .filter(outcome -> !UnreachableSteps.follows(after, step, gate, outcome))
+                    .map(
+                        outcome ->
+                            "does not follow “" + UnreachableSteps.label(gate, outcome) + "”"));
+  }
+
+  /** Whether a step waits for a new one that is this earlier step, or follows it. */
+  private boolean leadsTo(String earlier, Step step) {
+    return StepGraph.links(step).stream()
+        .map(After::step)
+        .anyMatch(id -> isNew(id) && (id.equals(earlier) || after.precedes(earlier, id)));
   }
 
   /** Returns what a step waits for. Any one step in an inner list satisfies that list. */

@@ -26,21 +26,17 @@ final class PolicyPrompts {
   private static final String KEEP = "keep";
   private static final Choice KEEP_STEP =
       new Choice(KEEP, "Yes, ask for it even when the review ends");
+  private static final String WHY =
+      "Why is this change needed? The approver will see your reason first.";
   private static final int MAX_LISTED = 8;
 
   private PolicyPrompts() {}
 
-  /**
-   * Returns the questions, those about national rules first.
-   *
-   * @param withOwners whether to ask about national rules that only pass to another person or group
-   */
-  static List<Prompt> of(DraftComparison comparison, boolean withOwners) {
+  /** Returns the questions, those about national rules first. */
+  static List<Prompt> of(DraftComparison comparison) {
     return Stream.of(
             comparison.departures().stream()
-                .filter(
-                    departure ->
-                        departure.reason().isEmpty() && (withOwners || !departure.ownerOnly()))
+                .filter(Departure::needsReason)
                 .map(departure -> national(comparison, departure)),
             dropped(comparison),
             comparison.mismatches().stream().map(mismatch -> wording(comparison.text(), mismatch)))
@@ -53,9 +49,7 @@ final class PolicyPrompts {
         new DraftQuestion(
             "national:" + departure.rule(),
             Kind.NATIONAL_RULE,
-            departure.ownerOnly()
-                ? "This changes who carries out a national rule"
-                : "This weakens or removes a national rule",
+            "This weakens or removes a national rule",
             Stream.concat(
                     departure.changes().stream().limit(MAX_LISTED),
                     Stream.ofNullable(comparison.oldFramework().rules().get(departure.rule()))
@@ -70,7 +64,7 @@ final class PolicyPrompts {
                         "This has changed since the reason “"
                             + earlier
                             + "” was given. Why is the further change needed?")
-                .orElse("Why is this change needed? The approver will see your reason first."),
+                .orElse(WHY),
             "",
             true),
         (text, answer) ->
@@ -78,6 +72,29 @@ final class PolicyPrompts {
                 ? text
                 : new DepartureReasons(EditablePolicy.of(text).orElseThrow())
                     .with(departure, answer.text()));
+  }
+
+  /** Asks once for the reason that each of these questions asks for. */
+  static Prompt together(List<Prompt> reasons) {
+    DraftQuestion first = reasons.get(0).question();
+    return new Prompt(
+        new DraftQuestion(
+            first.id(),
+            first.kind(),
+            "This weakens or removes " + reasons.size() + " national rules",
+            reasons.stream().flatMap(prompt -> prompt.question().details().stream()).toList(),
+            first.at(),
+            List.of(),
+            WHY,
+            "",
+            true),
+        (text, answer) -> {
+          String explained = text;
+          for (Prompt reason : reasons) {
+            explained = reason.edit().apply(explained, answer);
+          }
+          return explained;
+        });
   }
 
   private static Stream<Prompt> dropped(DraftComparison comparison) {
@@ -135,7 +152,7 @@ final class PolicyPrompts {
   }
 
   /** Quotes a national rule, saying whether it is law. */
-  static String standing(Rule rule) {
+  private static String standing(Rule rule) {
     return (rule.cites().isLaw()
             ? "This is a legal duty (" + rule.cites().displayText() + "). The rule"
             : "The national rule")

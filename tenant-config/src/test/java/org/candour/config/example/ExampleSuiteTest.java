@@ -11,7 +11,6 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.ValidFrameworkFixture;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.error.FrameworkError;
-import org.candour.config.repair.FailingExampleGroup;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -57,7 +56,7 @@ class ExampleSuiteTest {
   }
 
   @Test
-  void that_was_not_started_in_time_is_neither_a_failure_nor_offered_for_repair() {
+  void that_was_not_started_in_time_is_not_a_failure() {
     FrameworkReadResult reading = read(REFERRED);
 
     List<ExampleResult> results =
@@ -69,7 +68,6 @@ class ExampleSuiteTest {
                 Duration.ZERO);
 
     assertEquals(ExampleResult.Status.NOT_RUN, results.get(0).status());
-    assertEquals(List.of(), FailingExampleGroup.groups(results, List.of()));
   }
 
   @Nested

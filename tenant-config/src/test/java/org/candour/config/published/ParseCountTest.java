@@ -16,7 +16,6 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
-import org.candour.config.form.SharedRule;
 import org.candour.config.review.DraftQuestions;
 import org.candour.config.yaml.BoundedYamlParser;
 import org.candour.domain.tenancy.PartnershipId;
@@ -70,23 +69,19 @@ class ParseCountTest {
 
   /** Makes the calls that the section page and the draft service make for one save. */
   private String renameAgency(String draft, String name) {
-    ParsedDraft base = ParsedDraft.of(published, UPLOAD);
-    ParsedDraft seen = ParsedDraft.of(draft, UPLOAD);
-    EditablePolicy policy = EditablePolicy.of(draft).orElseThrow();
+    EditablePolicy policy = ParsedDraft.of(draft, UPLOAD).text().orElseThrow();
     String at = "agencies." + policy.at("agencies").keys().iterator().next();
     PolicySectionForm form = PolicySectionForm.of(policy, at, "agency");
     Map<String, List<String>> values = new HashMap<>(form.currentValues());
     values.put("name", List.of(name));
     PolicyFormSubmission fields = form.normalise(field -> values.getOrDefault(field, List.of()));
     assertThat(form.validate(fields)).isEmpty();
-    EditablePolicy edited =
-        EditablePolicy.of(YamlEdits.apply(draft, form.edits(fields))).orElseThrow();
-    String confined = SharedRule.confine(seen.text().orElseThrow(), edited, at).text();
+    String edited = YamlEdits.apply(draft, form.edits(fields));
+    assertThat(DraftQuestions.concernsRule(draft, edited)).isFalse();
     PolicyText renumbered =
-        texts.renumber(draft, draft, new PolicyText(confined, ""), List.of(published));
+        texts.renumber(draft, draft, new PolicyText(edited, ""), List.of(published));
     String saved = texts.merge(draft, draft, renumbered.text()).text();
     assertThat(texts.changed(draft, saved)).isNotEmpty();
-    assertThat(DraftQuestions.raisedBy(base, seen, ParsedDraft.of(saved, UPLOAD)).all()).isEmpty();
     return saved;
   }
 }

@@ -28,6 +28,7 @@ import org.candour.config.example.ExampleResult;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.repair.DraftExampleRunner;
+import org.candour.config.review.DraftComparison;
 import org.candour.config.tree.PolicyNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
@@ -78,6 +79,17 @@ class TemplateUpdateTest {
                 ID, List.of(update.merged().text(), own.text()), () -> Optional.of(first)))
         .isEmpty();
     return update;
+  }
+
+  @Test
+  void asks_for_no_reason() {
+    PolicyText edition = TemplateCatalogue.edition("children", 2).orElseThrow();
+    PolicyText own = new PolicyText(TemplateCatalogue.filled(edition.text(), ASHMERE), "");
+    PolicyOrigin origin =
+        PolicyOrigins.outdated(ID, List.of(own.text()), Optional::empty).orElseThrow();
+    String updated = BundledUpdates.apply(ID, origin, own).merged().text();
+
+    assertThat(DraftComparison.of(own.text(), updated).orElseThrow().departures()).isEmpty();
   }
 
   private static PolicyText edited(PolicyText policy, YamlEdit... edits) {

@@ -157,6 +157,40 @@ class DraftQuestionsTest {
   }
 
   @Test
+  void oneReasonCoversEveryRuleThatAnEditWeakens() {
+    String draft =
+        put(
+            put(BASE, STEPS + "panel-notified.when", Map.of("fact", "died")),
+            STEPS + "outcome-sent.when",
+            Map.of("fact", "died"));
+    DraftQuestions questions = DraftQuestions.about(compare(BASE, draft)).withOneReason();
+
+    assertThat(questions.all()).hasSize(1);
+    PolicyText explained =
+        questions.apply(
+            new PolicyText(draft, ""),
+            Map.of(questions.all().get(0).id(), new DraftQuestion.Answer("", "Agreed in June.")));
+    assertThat(compare(BASE, explained.text()).departures())
+        .hasSizeGreaterThan(1)
+        .noneMatch(Departure::needsReason);
+  }
+
+  @Test
+  void onlyAnEditOfASectionWithARuleIsSearchedForQuestions() {
+    String renamed = put(BASE, "agencies.council.name", "Northshire Council");
+
+    assertThat(DraftQuestions.concernsRule(BASE, renamed)).isFalse();
+    for (String draft :
+        List.of(
+            put(BASE, STEPS + "panel-notified.limits[0].within", "9 working days"),
+            put(renamed, STEPS + "decision.who", "business-manager"),
+            put(BASE, "national rules", List.of("NA-C-02")),
+            Drafts.remove(BASE, "reviews.led-elsewhere"))) {
+      assertThat(DraftQuestions.concernsRule(BASE, draft)).isTrue();
+    }
+  }
+
+  @Test
   void anAnswerMustFitItsQuestion() {
     DraftQuestions questions =
         DraftQuestions.about(

@@ -6,12 +6,10 @@ import static org.candour.config.review.Drafts.editable;
 import static org.candour.config.review.Drafts.lines;
 import static org.candour.config.review.Drafts.put;
 import static org.candour.config.review.Drafts.remove;
-import static org.candour.config.review.Drafts.review;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.PolicyFixtures;
@@ -19,8 +17,11 @@ import org.candour.config.builder.Author;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.form.SharedRule;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.config.repair.DraftExampleRunner;
+import org.candour.config.repair.ExampleChanges;
+import org.candour.config.repair.ExampleRepair;
+import org.candour.domain.framework.Framework;
 import org.candour.engine.dryrun.CaseDifference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,78 +31,83 @@ class DraftReviewTest {
   private static final PolicyText MK = PolicyFixtures.bundled("mk-together");
   private static final String STEPS = "reviews.rapid-review.steps.";
 
-  /**
-   * Says yes to every question about the examples, checks that all then pass, and returns the
-   * questions.
-   */
-  private static List<String> settle(PolicyText base, PolicyText draft) {
-    DraftReview review = review(base, draft);
-    List<DraftQuestion> asked =
-        review.questions().all().stream()
-            .filter(question -> question.kind() == DraftQuestion.Kind.EXAMPLES)
-            .toList();
-    PolicyText settled =
-        review.apply(
-            asked.stream()
-                .collect(
-                    Collectors.toMap(
-                        DraftQuestion::id, question -> new DraftQuestion.Answer("yes", ""))));
-    DraftExampleRunner runner =
-        DraftExampleRunner.of(review.repair().framework(), settled.examples());
-    assertThat(runner.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
-    assertThat(runner.failing()).extracting(ExampleResult::summary).isEmpty();
-    return asked.stream()
-        .map(question -> question.prompt() + " " + question.choices().get(0).label())
-        .toList();
-  }
-
-  private static List<String> settle(PolicyText base, String draft) {
-    return settle(base, new PolicyText(draft, base.examples()));
+  /** Repairs the examples, checks that all then pass, and returns what became of them. */
+  private static ExampleChanges repair(PolicyText draft) {
+    Framework framework = Drafts.parsed(draft.text()).framework().orElseThrow();
+    String repaired = ExampleRepair.of(draft, framework.inForceFrom()).examples();
+    assertThat(
+            new YamlPolicyTexts()
+                .against(
+                    framework.partnership(),
+                    new PolicyText(draft.text(), repaired),
+                    draft.text(),
+                    framework.inForceFrom()))
+        .isEmpty();
+    return ExampleChanges.between(draft.examples(), repaired);
   }
 
   @Test
-  void anInsertedStepIsCompletedInTheExamplesThatPassIt() {
+  void aNewResultIsRecordedAndOnlyAnExampleThatCannotRunIsRemoved() {
+    String draft = put(TEMPLATE.text(), STEPS + "decision.limits[0].within", "12 working days");
+
+    Map<String, Object> gone = Map.of("name", "Gone", "when", Map.of("do", "removed-step"));
+    ExampleChanges examples =
+        repair(new PolicyText(draft, put(TEMPLATE.examples(), "examples.gone", gone)));
+
+    assertThat(examples.updated()).anyMatch(title -> title.contains("Until changed"));
+    assertThat(examples.removed()).containsExactly("“Gone”");
+  }
+
+  @Test
+  void anApprovalIsOneAdditionThatAsksNothing() {
+    Author author = Author.ofTemplate();
+    author.with(
+        STEPS + "approval",
+        Map.of(
+            "endorsement",
+            "Approval",
+            "who",
+            "independent-scrutineer",
+            "rule",
+            "NA-C-10",
+            "on",
+            "decision",
+            "after",
+            "decision",
+            "silence means",
+            "waits"));
+    author.with(STEPS + "outcome-sent.after", List.of("approval"));
+
+    author.with("agencies.council.name", "Northshire Council");
+    DraftComparison comparison = compare(TEMPLATE.text(), author.policy().yaml());
+
+    assertThat(DraftQuestions.about(comparison).all()).isEmpty();
+    assertThat(lines(comparison))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("new step “Approval”", ", before “"),
+            line -> assertThat(line).endsWith("is renamed “Northshire Council”"));
+    assertThat(lines(compare(author.policy().yaml(), TEMPLATE.text()))).hasSize(2);
+  }
+
+  @Test
+  void anOutcomeThatGoesBackAsksNothing() {
     String draft =
         put(
             TEMPLATE.text(),
-            STEPS + "triage",
-            Map.of(
-                "duty",
-                "Triage",
-                "who",
-                "business-manager",
-                "rule",
-                "NA-C-10",
-                "after",
-                "panel-notified"));
-    draft = put(draft, STEPS + "decision.after", List.of("triage"));
+            STEPS + "decision.options.defer",
+            Map.of("name", "Defer", "reopens", List.of("agency-facts")));
+    DraftComparison comparison = compare(TEMPLATE.text(), draft);
 
-    assertThat(settle(TEMPLATE, draft))
+    assertThat(DraftQuestions.about(comparison).all()).isEmpty();
+    assertThat(lines(comparison))
         .singleElement()
         .asString()
-        .startsWith("“Rapid review decision” was ready to start before")
-        .doesNotContain("remove");
-    assertThat(lines(compare(TEMPLATE.text(), draft)))
-        .satisfiesExactly(
-            line -> assertThat(line).endsWith("now waits for “Triage”"),
-            line ->
-                assertThat(line).contains("new step “Triage”", "before “Rapid review decision”"));
-  }
-
-  @Test
-  void aRuleThatGetsItsOwnWordingTakesItsExamplesWithIt() {
-    SharedRule rule = new SharedRule(editable(TEMPLATE.text()), "NA-C-12");
-
-    assertThat(
-            settle(
-                TEMPLATE,
-                rule.rewordAt(STEPS + "decision.limits[0]", "We decide within 15 working days.")))
-        .isEmpty();
+        .contains("new outcome “Defer”, which goes back to", "“Agency returns”");
   }
 
   @Test
   @Tag("long")
-  void fiveSmallChangesAreFiveLinesAndAskOnlyAboutTheirResults() {
+  void fiveSmallChangesAreFiveLines() {
     String child = "reviews.child-rapid-review.steps.";
     String draft =
         MK.text().replaceFirst("(?m)^(\\s+within:) 10 working days", "$1 7 working days");
@@ -118,10 +124,6 @@ class DraftReviewTest {
             Map.of("name", "What has been learnt?", "takes", "text", "rule", "MK-I-04"));
     draft = put(draft, "agencies.housing", Map.of("name", "Housing"));
 
-    assertThat(settle(MK, draft))
-        .hasSizeLessThan(3)
-        .noneMatch(question -> question.contains("remove"))
-        .anyMatch(question -> question.contains(": due "));
     assertThat(lines(compare(MK.text(), draft)))
         .hasSize(5)
         .anyMatch(line -> line.endsWith(": 10 → 7 working days"))
@@ -149,7 +151,7 @@ class DraftReviewTest {
     assertThat(comparison.mismatches())
         .extracting(WordingMismatch::rule)
         .containsExactly("MK-C-01");
-    assertThat(settle(MK, merged)).noneMatch(question -> question.contains("remove"));
+    assertThat(repair(merged).removed()).isEmpty();
   }
 
   @Test
@@ -162,7 +164,7 @@ class DraftReviewTest {
         .containsEntry("agency", "hospitals");
     assertThat(editable(merged.text()).at("agencies.hospitals").asMap())
         .containsEntry("is", List.of("health-partner", "safeguarding-partner"));
-    assertThat(review(TEMPLATE, merged).questions().all()).isEmpty();
+    assertThat(DraftQuestions.about(compare(TEMPLATE.text(), merged.text())).all()).isEmpty();
   }
 
   @Test
@@ -216,7 +218,7 @@ class DraftReviewTest {
   }
 
   @Test
-  void aNewStepIsListedBeforeItsNewSourceDocument() {
+  void aNewStepIsListedWithoutItsNewSourceDocument() {
     String draft =
         put(
             put(TEMPLATE.text(), "documents.Local", "Local procedures"),
@@ -236,27 +238,9 @@ class DraftReviewTest {
                 "warn"));
 
     assertThat(Drafts.lines(Drafts.compare(TEMPLATE.text(), draft)))
-        .satisfiesExactly(
-            line -> assertThat(line).contains("new step “Brief staff”"),
-            line -> assertThat(line).startsWith("New source document"));
-  }
-
-  @Test
-  @Tag("long")
-  void aMeetingThatFallsShortOfANewQuorumIsSaidToBeRefused() {
-    Author author = new Author("frameworks/mk-together");
-    author.save("bodies.lcrp", "quorum: partners");
-    DraftReview review = review(MK, new PolicyText(author.policy().yaml(), MK.examples()));
-    DraftQuestion question =
-        review.questions().all().stream()
-            .filter(asked -> asked.details().toString().contains("without the police"))
-            .findFirst()
-            .orElseThrow();
-
-    assertThat(question.prompt()).contains("would be refused").doesNotContain("is quorate");
-    assertThat(review.apply(Map.of(question.id(), new DraftQuestion.Answer("yes", ""))).examples())
-        .contains("without the police”. Now: refused");
-    assertThat(settle(MK, author.policy().yaml())).noneMatch(asked -> asked.contains("remove"));
+        .singleElement()
+        .asString()
+        .contains("new step “Brief staff”");
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
@@ -37,13 +36,6 @@ final class Drafts {
 
   static DraftComparison compare(String base, String draft) {
     return DraftComparison.of(parsed(base), parsed(draft)).orElseThrow();
-  }
-
-  static DraftReview review(PolicyText base, PolicyText draft) {
-    return DraftReview.of(
-        compare(base.text(), draft.text()),
-        draft.examples(),
-        parsed(base.text()).framework().orElseThrow().inForceFrom());
   }
 
   static List<String> lines(DraftComparison comparison) {

@@ -20,9 +20,7 @@ class EditEffectsTest {
   private List<String> save(String path, String... fields) {
     String base = author.policy().yaml();
     author.save(path, fields);
-    return Drafts.lines(Drafts.compare(base, author.policy().yaml())).stream()
-        .filter(line -> !line.startsWith("New source"))
-        .toList();
+    return Drafts.lines(Drafts.compare(base, author.policy().yaml()));
   }
 
   private List<PathwayQuestion> returnQuestions() {
@@ -58,7 +56,7 @@ class EditEffectsTest {
             Map.of("seen", Map.of("name", "Seen on", "takes", "date")));
 
     assertThat(Drafts.lines(Drafts.compare(author.policy().yaml(), edited)))
-        .first()
+        .last()
         .asString()
         .endsWith("question “What information does your agency hold?” is removed");
   }
@@ -96,6 +94,7 @@ class EditEffectsTest {
         .doesNotContain("made their decision")
         .contains("event: the outcome was sent");
     assertThat(comparison.departures()).hasSize(2).allMatch(Departure::ownerOnly);
+    assertThat(DraftQuestions.about(comparison).all()).isEmpty();
     assertThat(comparison.lines(Optional.empty()))
         .extracting(ChangeLine::risk)
         .doesNotContain(ChangeLine.Risk.NATIONAL_RULE);

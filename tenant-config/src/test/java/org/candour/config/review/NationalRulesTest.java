@@ -145,12 +145,7 @@ class NationalRulesTest {
   void aReasonIsAskedForAgainWhenTheWeakeningGrows() {
     String first = explain(put(BASE, NOTICE + ".when", Map.of("fact", "died")), "Only deaths.");
     String longer = put(first, LIMIT + ".within", "9 working days");
-    String waiting = put(first, NOTICE + ".after", "log");
-    waiting =
-        put(
-            waiting,
-            NOTICE.replaceFirst("[^.]+$", "log"),
-            Map.of("duty", "Log it", "who", "business-manager", "rule", "NA-C-10"));
+    String waiting = put(first, NOTICE + ".after", "agency-facts");
 
     assertThat(unexplained(put(first, NOTICE + ".duty", "Panel told"), Strictness.FULL)).isZero();
     assertThat(unexplained(put(first, NOTICE + ".when.is", "no"), Strictness.FULL)).isOne();

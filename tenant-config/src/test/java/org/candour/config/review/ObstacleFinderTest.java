@@ -7,7 +7,6 @@ import static org.candour.config.review.Drafts.put;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.builder.Author;
 import org.candour.config.published.YamlPolicyTexts;
@@ -46,17 +45,14 @@ class ObstacleFinderTest {
   }
 
   @Test
-  void authorAndApproverAreToldThatALegalDutyWaitsForALocalDecision() {
-    DraftComparison comparison = compare(template, withTriage("before: panel-notified"));
+  void aNewDecisionWeakensALegalDutyOnlyIfAnOutcomeLeavesItOut() {
+    String check = withTask("Check", "before: panel-notified");
+    String triage =
+        put(withTriage("before: "), NOTICE + ".after", List.of(Map.of("triage", "met")));
 
-    assertThat(DraftQuestions.about(comparison).all())
-        .filteredOn(question -> question.at().equals(NOTICE))
-        .hasSize(2)
-        .allMatch(DraftQuestion::required)
-        .allMatch(question -> question.details().toString().contains("This is a legal duty"));
-    ChangeLine first = comparison.lines(Optional.empty()).get(0);
-    assertThat(first.risk()).isEqualTo(ChangeLine.Risk.NATIONAL_RULE);
-    assertThat(first.text()).endsWith("National Panel notified: now waits for “Triage”");
+    assertThat(weakened(template, check)).isEmpty();
+    assertThat(weakened(template, triage))
+        .contains("National Panel notified: does not follow “Not met”");
   }
 
   @Test
@@ -84,8 +80,9 @@ class ObstacleFinderTest {
     assertThat(weakened(base, put(base, STEPS + ".check.when", Map.of("fact", "died"))))
         .containsExactly(
             "National Panel notified: depends on “Check”, which now applies to different cases");
-    assertThat(weakened(base, withTask("Log", "before: check")))
-        .containsExactly("National Panel notified: depends on “Check”, which now waits for “Log”");
+    assertThat(weakened(base, put(base, STEPS + ".check.after", "agency-facts")))
+        .containsExactly(
+            "National Panel notified: depends on “Check”, which now waits for “Agency returns”");
   }
 
   @Test
@@ -129,7 +126,7 @@ class ObstacleFinderTest {
 
   @Test
   void aClientOfAReleasedApiVersionNeedsNoReason() {
-    String draft = withTask("Check", "before: panel-notified");
+    String draft = put(template, NOTICE + ".after", "agency-facts");
 
     assertThat(new YamlPolicyTexts().unexplainedDepartures(template, draft, Strictness.FULL))
         .hasSize(1);

@@ -1,7 +1,10 @@
 package org.candour.web.policy;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
@@ -17,22 +20,22 @@ import org.candour.config.review.WordingMismatch;
  */
 public record ChangeSummary(
     List<Departure> departures,
-    List<ChangeLine> lines,
+    Map<ChangeLine.Kind, List<ChangeLine>> groups,
     List<WordingMismatch> mismatches,
     String casesNote) {
 
   /** Returns the summary of a draft that cannot be compared with its base version. */
   public static ChangeSummary none() {
-    return new ChangeSummary(List.of(), List.of(), List.of(), "");
+    return new ChangeSummary(List.of(), Map.of(), List.of(), "");
   }
 
   public static ChangeSummary of(DraftComparison comparison, Optional<LiveCaseEffects> effects) {
-    List<ChangeLine> lines = comparison.lines(effects);
+    Map<ChangeLine.Kind, List<ChangeLine>> groups = comparison.changes(effects);
     return new ChangeSummary(
-        comparison.departures(),
-        lines,
+        comparison.departures().stream().filter(departure -> !departure.ownerOnly()).toList(),
+        groups,
         comparison.mismatches(),
-        effects.map(found -> note(found, lines)).orElse(""));
+        effects.map(found -> note(found, ChangeLine.all(groups))).orElse(""));
   }
 
   private static String note(LiveCaseEffects effects, List<ChangeLine> lines) {
@@ -51,11 +54,22 @@ public record ChangeSummary(
 
   /** Returns the lines as the suggested summary of the version. */
   public String suggestion() {
-    return ChangeLine.summary(lines);
+    return ChangeLine.summary(lines());
   }
 
-  /** Returns whether any national rule does more than pass to another person or group. */
-  public boolean weakensNationalRule() {
-    return !departures.stream().allMatch(Departure::ownerOnly);
+  public List<ChangeLine> lines() {
+    return ChangeLine.all(groups);
+  }
+
+  /**
+   * Returns the weakened rules under the reason that they share, which is empty if none is given.
+   */
+  public Map<String, List<Departure>> byReason() {
+    return departures.stream()
+        .collect(
+            Collectors.groupingBy(
+                departure -> departure.reason().orElse(""),
+                LinkedHashMap::new,
+                Collectors.toList()));
   }
 }

@@ -17,6 +17,7 @@ import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.config.repair.ExampleChanges;
 import org.candour.config.review.DraftReviewService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -101,8 +102,12 @@ public class ProposalController extends AbstractController {
             .map(comparison -> ChangeSummary.of(comparison, dryRunService.preview(user(), view)))
             .orElse(ChangeSummary.none());
     return ProposalPage.Impact.of(
-        comparable ? versionService.between(before.get(), after.get()) : List.of(),
-        comparable ? versionService.examplesChanged(before.get(), after.get()) : List.of(),
+        comparable && overview.lines().isEmpty()
+            ? versionService.between(before.get(), after.get())
+            : List.of(),
+        comparable
+            ? ExampleChanges.between(before.get().examples(), after.get().examples())
+            : ExampleChanges.between("", ""),
         versionService.inheritedChanges(user(), view),
         versionService.revertingVersions(user(), view),
         overview);

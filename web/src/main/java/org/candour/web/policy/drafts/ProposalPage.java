@@ -12,6 +12,7 @@ import org.candour.application.policy.VersionView;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
+import org.candour.config.repair.ExampleChanges;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Sentence;
@@ -46,7 +47,8 @@ public record ProposalPage(
 
   public record Submission(String sentBy, String writers, String summary) {}
 
-  public record Links(String action, String policy, String versions, String people) {}
+  public record Links(
+      String action, String policy, String comparison, String versions, String people) {}
 
   public record Permissions(boolean canApprove, boolean canReturn, boolean canSeeDryRun) {}
 
@@ -61,20 +63,20 @@ public record ProposalPage(
   /**
    * A version's effect on the policy.
    *
-   * @param changes its differences from the version in force until its start date
+   * @param changes the sentences that differ, if there is no overview of its changes
    * @param examples the differences in the examples
    * @param kept the changes that it retains from its base version, if that was withdrawn
    * @param undoing the scheduled versions that would revert its changes
    */
   public record Impact(
       List<SentenceChangeView> changes,
-      List<String> examples,
+      ExampleChanges examples,
       List<RetainedChangesView> kept,
       List<RevertingVersionView> undoing,
       ChangeSummary overview) {
     static Impact of(
         List<ChangedSentence> changes,
-        List<String> examples,
+        ExampleChanges examples,
         Optional<InheritedChanges> kept,
         List<RevertingVersion> undoing,
         ChangeSummary overview) {
@@ -114,6 +116,7 @@ public record ProposalPage(
         new Links(
             PolicyUrls.proposal(caller, view.version()),
             PolicyUrls.version(caller, view.version()),
+            PolicyUrls.compare(caller, view.basedOn(), Integer.toString(view.version())),
             PolicyUrls.versions(caller),
             PolicyUrls.people(caller)),
         view.sha256(),

@@ -25,6 +25,7 @@ import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionService;
+import org.candour.config.review.DraftReviewService;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -62,6 +63,7 @@ public class SubmitDraftController extends AbstractController {
   @Inject DraftService draftService;
   @Inject DraftLoader drafts;
   @Inject DraftReviewForm reviewer;
+  @Inject DraftReviewService reviews;
 
   @GET
   @RateLimited(RateLimit.POLICY)
@@ -94,9 +96,7 @@ public class SubmitDraftController extends AbstractController {
     OpenDraft open = open();
     DraftRow draft = open.draft().draft();
     int seen = DraftRevisionToken.parse(data.text("revision"), draft);
-    if (seen == draft.revision() && reviewer.hasUnseenQuestions(open, data)) {
-      return showNewQuestions(open, data);
-    }
+
     DraftReviewForm.Answered answered =
         seen == draft.revision()
             ? reviewer.answer(open, data, true)
@@ -109,11 +109,14 @@ public class SubmitDraftController extends AbstractController {
 
   /** An answer that changes the policy can raise further questions, which come before sending. */
   private Response saveAndSend(OpenDraft open, int seen, PolicyText answered, FormData data) {
-    int revision = save(open, seen, answered);
+    int revision =
+        seen == open.newestRevision()
+            ? save(open, reviews.withExamplesRepaired(user(), answered))
+            : seen;
     if (revision != seen && !answered.text().equals(open.draft().policy().text())) {
       OpenDraft saved = open();
-      if (reviewer.hasUnseenQuestions(saved, FormData.empty())) {
-        return showNewQuestions(saved, data);
+      if (!reviewer.answer(saved, FormData.empty(), true).errors().isEmpty()) {
+        return flow(saved).show(data.with("unsent", "yes"));
       }
     }
     PolicyVersionCommand command =
@@ -127,10 +130,6 @@ public class SubmitDraftController extends AbstractController {
                 PageResponses.redirectTo(
                     PolicyUrls.proposal(open.caller(), view.version()),
                     FlashMessage.SENT_FOR_APPROVAL));
-  }
-
-  private Response showNewQuestions(OpenDraft open, FormData data) {
-    return flow(open).show(data.with("unsent", "yes"));
   }
 
   private FormFlow flow(OpenDraft open) {
@@ -152,7 +151,8 @@ public class SubmitDraftController extends AbstractController {
    * Saves the answers and returns the revision to send. If another edit came in between, that is
    * the revision that was seen, so that sending is refused.
    */
-  private int save(OpenDraft open, int seen, PolicyText answered) {
+  private int save(OpenDraft open, PolicyText answered) {
+    int seen = open.newestRevision();
     if (answered.equals(open.draft().policy())) {
       return seen;
     }
@@ -167,8 +167,8 @@ public class SubmitDraftController extends AbstractController {
   }
 
   /**
-   * Maps refusal reasons to errors. Problems in the text or its examples become one link to the
-   * checks page, where they are fixed.
+   * Maps refusal reasons to errors. Problems in the text become one link to the checks page, where
+   * they are fixed.
    */
   private static List<FieldError> errors(List<Reason> reasons) {
     List<FieldError> errors = new ArrayList<>();
@@ -191,10 +191,7 @@ public class SubmitDraftController extends AbstractController {
   }
 
   private static boolean concernsText(Reason reason) {
-    return reason
-        .field()
-        .filter(field -> field.equals("text") || field.equals("examples"))
-        .isPresent();
+    return reason.field().filter("text"::equals).isPresent();
   }
 
   private static FieldError error(Reason reason) {

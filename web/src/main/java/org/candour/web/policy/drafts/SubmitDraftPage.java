@@ -37,7 +37,6 @@ public record SubmitDraftPage(
     boolean unchanged,
     int withdrawn,
     List<RevertingVersionView> undoing,
-    List<SentenceChangeView> changes,
     DraftReviewForm.View review) {
   /** The id of the link to the draft's checks page. */
   static final String CHECKS = "checks";
@@ -65,7 +64,6 @@ public record SubmitDraftPage(
         unchanged,
         draft.keepsWithdrawn() ? draft.draft().basedOn() : 0,
         RevertingVersionView.all(undoing),
-        SentenceChangeView.all(changes),
         review);
   }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
-import org.candour.domain.rule.Plural;
+import org.candour.config.edit.YamlLayout;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
@@ -39,7 +39,7 @@ public class DraftChecksController extends AbstractController {
     return flow().show();
   }
 
-  /** Applies the answer to one question, with the automatic repairs to the examples. */
+  /** Applies the answer to one question. */
   @POST
   @RateLimited(RateLimit.POLICY)
   public Response fix(FormData formData) {
@@ -108,17 +108,11 @@ public class DraftChecksController extends AbstractController {
 
   private FormPage page(OpenDraft draft, DraftReviewForm.View review) {
     List<Link> blockers = blockers(draft);
-    if (review.notRun() > 0) {
+    String examples = draft.draft().policy().examples();
+    if (!examples.isBlank() && YamlLayout.of(examples).isEmpty()) {
       blockers.add(
           Link.to(
-              Plural.count(review.notRun(), "example was", "examples were")
-                  + " not run, because the others took too long. Run the checks again.",
-              draft.url() + "/checks"));
-    }
-    if (review.needsTextEditor()) {
-      blockers.add(
-          Link.to(
-              "Some examples cannot be read or run. Fix them in the text editor.",
+              "The examples cannot be read. Fix them in the text editor.",
               draft.url() + "/text?what=examples"));
     }
     return new FormPage(

@@ -31,6 +31,7 @@ import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.repair.ExampleChanges;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftQuestion;
@@ -70,6 +71,9 @@ class DraftPagesTest {
       List.of(
           new ChangedSentence("The Panel", "Quorum: three", "Quorum: four <of them>"),
           new ChangedSentence("The Panel", "", "Who chairs: the Director"));
+
+  private static final ExampleChanges EXAMPLES =
+      new ExampleChanges(List.of(), List.of("“A”", "“B”"), List.of("“C”"));
 
   private static final List<RevertingVersion> UNDOING =
       List.of(new RevertingVersion(4, LocalDate.of(2026, 3, 1), CHANGES));
@@ -324,11 +328,13 @@ class DraftPagesTest {
                     Optional.empty(),
                     Set.of(),
                     false)),
-            List.of(
-                new ChangeLine(
-                    "Returns: 10 → 7 working days",
-                    ChangeLine.Risk.MAKES_OVERDUE,
-                    "1 live case becomes overdue")),
+            Map.of(
+                ChangeLine.Kind.CHANGED,
+                List.of(
+                    new ChangeLine(
+                        "Returns: 10 → 7 working days",
+                        ChangeLine.Risk.MAKES_OVERDUE,
+                        "1 live case becomes overdue"))),
             List.of(
                 new WordingMismatch(
                     "KE-H-02", "", "Your document says 10.", "Within 10 days.", "")),
@@ -340,19 +346,23 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, true),
                 false,
-                ProposalPage.Impact.of(CHANGES, List.of(), Optional.empty(), List.of(), summary)));
+                ProposalPage.Impact.of(CHANGES, EXAMPLES, Optional.empty(), List.of(), summary)));
 
     org.assertj.core.api.Assertions.assertThat(html)
         .containsSubsequence(
-            "This version changes a national rule",
+            "This version weakens or removes a national rule",
             "5 → 50 working days",
             "No reason was given",
             "Return this version if you need one",
+            "Changed",
             "Returns: 10 → 7 working days",
             "1 live case becomes overdue",
             "Your document says 10.",
             "Sent by",
-            "<details",
+            "Examples updated",
+            ">2<",
+            "Examples removed",
+            ">1<",
             "Checksum (SHA-256)");
 
     ProposalPage approved =
@@ -360,7 +370,7 @@ class DraftPagesTest {
             caller(),
             version(Status.SCHEDULED, false),
             false,
-            ProposalPage.Impact.of(CHANGES, List.of(), Optional.empty(), List.of(), summary));
+            ProposalPage.Impact.of(CHANGES, EXAMPLES, Optional.empty(), List.of(), summary));
     assertThat(page("proposal.vm", approved))
         .contains("No reason was given")
         .doesNotContain("Return this version");
@@ -376,16 +386,12 @@ class DraftPagesTest {
                 version(Status.WAITS, true),
                 false,
                 ProposalPage.Impact.of(
-                    CHANGES,
-                    List.of("“Three are enough” is new."),
-                    Optional.of(KEPT),
-                    UNDOING,
-                    ChangeSummary.none())));
+                    CHANGES, EXAMPLES, Optional.of(KEPT), UNDOING, ChangeSummary.none())));
     assertTrue(may.contains("value=\"approve\""), may);
     assertTrue(
         may.contains("A person with the same name wrote in it. If that account is yours"), may);
     assertTrue(may.contains("Version 4 takes effect on 1 March 2026 and does not include"), may);
-    assertTrue(may.contains("<li>“Three are enough” is new.</li>"), may);
+
     assertTrue(may.contains("Version 3 is based on version 2 and includes its changes"), may);
     String not =
         page(
@@ -395,7 +401,7 @@ class DraftPagesTest {
                 version(Status.WAITS, false),
                 true,
                 ProposalPage.Impact.of(
-                    CHANGES, List.of(), Optional.empty(), List.of(), ChangeSummary.none())));
+                    CHANGES, EXAMPLES, Optional.empty(), List.of(), ChangeSummary.none())));
     assertFalse(not.contains("value=\"approve\""), not);
     assertTrue(not.contains("No one can approve this version"), not);
     assertFalse(may.contains("Nobody is left"), may);
@@ -604,12 +610,7 @@ class DraftPagesTest {
             false);
     DraftReviewForm.View review =
         new DraftReviewForm.View(
-            ChangeSummary.none(),
-            List.of(new QuestionView(1, question, "", "", "A & B", "")),
-            0,
-            false,
-            false,
-            0);
+            ChangeSummary.none(), List.of(new QuestionView(1, question, "", "", "A & B", "")));
     SubmitDraftPage view =
         SubmitDraftPage.of(
             caller(),
