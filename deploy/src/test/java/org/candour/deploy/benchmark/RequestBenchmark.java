@@ -36,6 +36,8 @@ class RequestBenchmark {
   private static final int CONNECTIONS = 8;
   private static final int ROUNDS = Integer.getInteger("candour.measure.rounds", 3);
 
+  private static final String ONLY = System.getProperty("candour.measure.row", "");
+
   private record Row(String name, Workload.Factory workload) {}
 
   @Test
@@ -87,9 +89,14 @@ class RequestBenchmark {
       throws Exception {
     List<RequestComparison> comparisons = new ArrayList<>();
     for (Row row : rows) {
-      comparisons.add(
-          new RequestComparison(
-              row.name(), row.workload().on(earlier), row.workload().on(current)));
+      if (row.name().contains(ONLY)) {
+        comparisons.add(
+            new RequestComparison(
+                row.name(), row.workload().on(earlier), row.workload().on(current)));
+      }
+    }
+    if (comparisons.isEmpty()) {
+      return;
     }
     WarmUp.run(
         warmUp,

@@ -120,7 +120,7 @@ record DraftCommandHandler(DraftQueries queries) {
     }
     String title = "Update " + bundledVersion + " applied to version " + outdated.version();
     DraftRow draft = begin(outdated.policy(), outdated.version(), title).draft();
-    return save(draft, Kind.CHANGED, 0, update.merged());
+    return save(draft, Kind.CHANGED, 0, outdated.policy(), update.merged());
   }
 
   private DraftView begin(PolicyText text, int base, String title) {
@@ -144,7 +144,7 @@ record DraftCommandHandler(DraftQueries queries) {
         new DraftRow(Ids.next(now()), "Changes to version " + base, base, State.ASIDE, 1);
     queries.store().begin(queries.partnership(), draft);
     storeRevision(draft, Kind.BEGUN, 0, from, from);
-    return save(draft, Kind.CHANGED, 0, text).draft();
+    return save(draft, Kind.CHANGED, 0, from, text).draft();
   }
 
   private void requireNoOpenDraft() {
@@ -170,11 +170,12 @@ record DraftCommandHandler(DraftQueries queries) {
                     RollbackException.refused(
                         Reason.integrity("seen", "That revision of the draft could not be found.")
                             .withRemedy("Open the draft again and make your change there.")));
-    PolicyText newest = queries.newest(draft);
+    PolicyText newest = reviseDraft.seen() == draft.revision() ? seen : queries.newest(draft);
     return save(
         draft,
         Kind.CHANGED,
         0,
+        newest,
         merge(draft, seen, newest, queries.renumberNewRules(seen, newest, policyText)));
   }
 
@@ -192,7 +193,11 @@ record DraftCommandHandler(DraftQueries queries) {
     PolicyText back =
         queries.texts().renumber(after.get().text(), newest.text(), before.get(), List.of());
     return save(
-        draft, Kind.UNDONE, undoRevision.revision(), merge(draft, after.get(), newest, back));
+        draft,
+        Kind.UNDONE,
+        undoRevision.revision(),
+        newest,
+        merge(draft, after.get(), newest, back));
   }
 
   /**
@@ -207,7 +212,12 @@ record DraftCommandHandler(DraftQueries queries) {
       Outcome<DraftView> outcome = asked.outcome();
       if (outcome instanceof Outcome.Changed<DraftView> since
           && draft.revision() == undoUpTo.upTo()) {
-        return save(draft, Kind.UNDONE, undoUpTo.revision(), since.current().policy());
+        return save(
+            draft,
+            Kind.UNDONE,
+            undoUpTo.revision(),
+            queries.newest(draft),
+            since.current().policy());
       }
       throw asked;
     }
@@ -280,7 +290,7 @@ record DraftCommandHandler(DraftQueries queries) {
     }
     DraftRow next = draft.rebasedOn(version);
     queries.store().update(queries.partnership(), next);
-    return save(next, Kind.UPDATED, 0, text);
+    return save(next, Kind.UPDATED, 0, newest, text);
   }
 
   private PolicyText forceMerge(PolicyText base, PolicyText newest, PolicyText wins) {
@@ -307,15 +317,15 @@ record DraftCommandHandler(DraftQueries queries) {
   }
 
   /** Saves a new revision, unless the text is unchanged. */
-  private DraftView save(DraftRow draft, Kind kind, int undoes, PolicyText text) {
-    PolicyText newest = queries.newest(draft);
+  private DraftView save(
+      DraftRow draft, Kind kind, int undoes, PolicyText newest, PolicyText text) {
     if (text.equals(newest)) {
-      return queries.view(draft);
+      return queries.view(draft, newest);
     }
     DraftRow next = draft.nextRevision();
     queries.store().update(queries.partnership(), next);
     storeRevision(next, kind, undoes, newest, text);
-    return queries.view(next);
+    return queries.view(next, text);
   }
 
   private void storeRevision(

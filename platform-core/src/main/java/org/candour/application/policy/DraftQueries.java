@@ -201,22 +201,30 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
   }
 
   DraftView view(DraftRow draft) {
-    int base = base(draft);
+    return view(draft, newest(draft));
+  }
+
+  DraftView view(DraftRow draft, PolicyText newest) {
+    List<RevisionRow> revisions = store().revisions(partnership(), draft.id());
     return new DraftView(
         draft,
-        newest(draft),
-        store().revisions(partnership(), draft.id()),
+        newest,
+        revisions,
         request.data().names(),
-        base,
+        base(draft),
         nextRebaseTarget(draft),
-        returned(draft),
+        returned(draft, revisions),
         List.of());
   }
 
   /** Returns the entries that sent the draft back for changes, matched by text hash. */
   List<JournalEntry> returned(DraftRow draft) {
+    return returned(draft, store().revisions(partnership(), draft.id()));
+  }
+
+  private List<JournalEntry> returned(DraftRow draft, List<RevisionRow> revisions) {
     Set<String> sent =
-        store().revisions(partnership(), draft.id()).stream()
+        revisions.stream()
             .filter(revisionRow -> revisionRow.kind() == RevisionRow.Kind.SENT)
             .flatMap(revisionRow -> text(draft.id(), revisionRow.revision()).stream())
             .map(policy -> ByteString.utf8(policy.text()).sha256().hex())

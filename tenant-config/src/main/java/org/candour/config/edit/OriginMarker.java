@@ -9,13 +9,14 @@ import java.util.regex.Pattern;
  * Being part of the text, it survives export, restore and editing in a file.
  */
 public record OriginMarker(int version, Optional<String> template) {
+  private static final String OPENING = "# Includes bundled version ";
   private static final Pattern MARKER =
-      Pattern.compile(
-          "(?m)^# Includes bundled version ([0-9]{1,6})(?: of the template ([a-z-]+))?\\.\\R?");
+      Pattern.compile("(?m)^" + OPENING + "([0-9]{1,6})(?: of the template ([a-z-]+))?\\.\\R?");
 
   public static Optional<OriginMarker> in(String text) {
     Matcher marker = MARKER.matcher(text);
-    return marker.find()
+    int start = text.indexOf(OPENING); // far faster than trying the pattern at every position
+    return start >= 0 && marker.find(start)
         ? Optional.of(
             new OriginMarker(
                 Integer.parseInt(marker.group(1)), Optional.ofNullable(marker.group(2))))
@@ -28,7 +29,7 @@ public record OriginMarker(int version, Optional<String> template) {
 
   /** Returns the text with this marker in place of any other. */
   public String applyTo(String text) {
-    return "# Includes bundled version "
+    return OPENING
         + version
         + template.map(" of the template "::concat).orElse("")
         + ".\n"

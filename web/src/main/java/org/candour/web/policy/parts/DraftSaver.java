@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -42,13 +41,18 @@ public class DraftSaver {
 
   /** Returns the draft's texts at a revision. */
   PolicyText policy(OpenDraft draft, int seen) {
-    return draftService
-        .text(draft.caller().user(), draft.draft().draft().id(), seen)
-        .orElseThrow(NotFoundException::new);
+    return seen == draft.newestRevision()
+        ? draft.draft().policy()
+        : draftService
+            .text(draft.caller().user(), draft.draft().draft().id(), seen)
+            .orElseThrow(NotFoundException::new);
   }
 
   public EditablePolicy text(OpenDraft draft, int seen) {
-    return EditablePolicy.of(policy(draft, seen).text()).orElseThrow(NotFoundException::new);
+    return (seen == draft.newestRevision()
+            ? draft.read().text()
+            : EditablePolicy.of(policy(draft, seen).text()))
+        .orElseThrow(NotFoundException::new);
   }
 
   /**
@@ -93,7 +97,12 @@ public class DraftSaver {
      * that was edited. If the edit raises questions, the author is asked them before going on.
      */
     Response save(PolicyText policy, IntFunction<String> nextUrl) {
-      SharedRule.Confined edit = confined(policy.text());
+      if (!DraftQuestions.concernsRule(policy(draft, seen).text(), policy.text())) {
+        return saveExactly(policy, nextUrl);
+      }
+      SharedRule.Confined edit =
+          SharedRule.confine(
+              text(draft, seen), EditablePolicy.of(policy.text()).orElseThrow(), data.text("at"));
       return saveExactly(
           new PolicyText(edit.text(), policy.examples()),
           revision ->
@@ -112,14 +121,6 @@ public class DraftSaver {
           current -> onConflict.apply(conflictErrors(draft, current, seen)));
     }
 
-    private SharedRule.Confined confined(String text) {
-      Optional<EditablePolicy> before = EditablePolicy.of(policy(draft, seen).text());
-      Optional<EditablePolicy> after = EditablePolicy.of(text);
-      return before.isPresent() && after.isPresent()
-          ? SharedRule.confine(before.get(), after.get(), data.text("at"))
-          : new SharedRule.Confined(text, Map.of());
-    }
-
     private String urlAfter(RaisedQuestions raised) {
       boolean hasQuestions =
           raised.revision() > draft.newestRevision() && !questions(draft, raised).all().isEmpty();
@@ -132,9 +133,10 @@ public class DraftSaver {
     ParsedDraft after = drafts.read(draft.caller(), policy(draft, raised.revision()).text());
     DraftQuestions questions =
         DraftQuestions.raisedBy(
-            draft.base(),
-            drafts.read(draft.caller(), policy(draft, raised.revision() - 1).text()),
-            after);
+                draft.base(),
+                drafts.read(draft.caller(), policy(draft, raised.revision() - 1).text()),
+                after)
+            .withOneReason();
     return after
         .text()
         .map(text -> questions.withSharedRules(text, raised.detached()))
