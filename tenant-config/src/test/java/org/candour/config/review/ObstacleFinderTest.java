@@ -48,7 +48,10 @@ class ObstacleFinderTest {
   void aNewDecisionWeakensALegalDutyOnlyIfAnOutcomeLeavesItOut() {
     String check = withTask("Check", "before: panel-notified");
     String triage =
-        put(withTriage("before: "), NOTICE + ".after", List.of(Map.of("triage", "met")));
+        put(
+            put(withTriage("before: "), STEPS + ".triage.options.notify", "Notify"),
+            NOTICE + ".after",
+            List.of(Map.of("triage", "notify")));
 
     assertThat(weakened(template, check)).isEmpty();
     assertThat(weakened(template, triage))
