@@ -77,8 +77,6 @@ x-key-groups:
   relaxing: [replaced by, done with, same as, when, for, unless answered, needed until, only who answered, until, closes]
   # Lists that are stricter for being longer.
   cumulative lists: [tells, facts, each of, not if]
-  # The meeting at which an example's action happens.
-  example meeting: [present, against, abstains, silent, interests, chair, business, votes, casting vote]
   # Release 1.0.0 cannot parse a policy that has one, as a key or as a value.
   added in 1 1: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]

@@ -78,6 +78,7 @@ record DraftCommandParser(
                         answer.optionalNarrative("text").orElse(""))))
         .forEach(answer -> answers.put(answer.getKey(), answer.getValue()));
     json.validate();
+    answers.remove(DraftReviewResponse.EXAMPLES);
     PolicyText seen = text(revision);
     DraftQuestions questions =
         reviews

@@ -1,5 +1,6 @@
 package org.candour.api.policy;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,28 @@ public record DraftReviewResponse(
     List<QuestionResponse> questions,
     int examplesRepaired)
     implements JsonResponse {
+
+  /** The id of the question that {@link #askingAboutExamples} adds. */
+  static final String EXAMPLES = "examples";
+
+  /**
+   * A released client sends {@code answer}, which repairs the examples, only if it is asked
+   * something.
+   */
+  DraftReviewResponse askingAboutExamples() {
+    List<QuestionResponse> all = new ArrayList<>(questions);
+    if (examplesRepaired > 0) {
+      all.add(
+          new QuestionResponse(
+              EXAMPLES,
+              "Bring the examples up to date?",
+              List.of(),
+              List.of(new DraftQuestion.Choice("yes", "Yes")),
+              Optional.empty(),
+              true));
+    }
+    return new DraftReviewResponse(changes, departures, mismatches, all, examplesRepaired);
+  }
 
   /** A national rule that is weakened or removed. */
   public record DepartureResponse(

@@ -40,6 +40,7 @@ import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReviewService;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Strictness;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -123,11 +124,15 @@ public class DraftsResource extends AbstractResource {
     ExampleChanges repairs =
         ExampleChanges.between(
             view.policy().examples(), reviews.withExamplesRepaired(user, view.policy()).examples());
-    return DraftReviewResponse.of(
-        comparison.get(),
-        reviews.effects(user, view),
-        DraftQuestions.about(comparison.get()),
-        repairs.updated().size() + repairs.removed().size());
+    DraftReviewResponse review =
+        DraftReviewResponse.of(
+            comparison.get(),
+            reviews.effects(user, view),
+            DraftQuestions.about(comparison.get()),
+            repairs.updated().size() + repairs.removed().size());
+    return commandOptions().idempotencyKeyOnly().strictness() == Strictness.FULL
+        ? review
+        : review.askingAboutExamples();
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */

@@ -23,8 +23,13 @@ public final class DependentEdits {
       return edited;
     }
     List<YamlEdit> edits = new ArrayList<>();
+    PolicyPath changed = before.layout().difference(after.get().layout());
     for (PolicyPath step : before.paths()) {
-      if (step.isStep() && after.get().has(step) && !before.at(step).equals(after.get().at(step))) {
+      boolean touched = changed.isRoot() || changed.isWithin(step) || step.isWithin(changed);
+      if (touched
+          && step.isStep()
+          && after.get().has(step)
+          && !before.at(step).equals(after.get().at(step))) {
         keepDefaultQuestion(before, after.get(), step).ifPresent(edits::add);
         dropOutdatedEvent(before.at(step), after.get().at(step)).ifPresent(edits::add);
       }

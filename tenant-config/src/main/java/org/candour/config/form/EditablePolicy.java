@@ -20,10 +20,7 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
     return YamlLayout.of(yaml)
         .map(
             yamlLayout ->
-                new EditablePolicy(
-                    yaml,
-                    yamlLayout,
-                    new ReferenceOptions(yamlLayout.node(PolicyPath.ROOT), yaml)));
+                new EditablePolicy(yaml, yamlLayout, new ReferenceOptions(yamlLayout, yaml)));
   }
 
   /** Returns the whole document, which is shared. Copy it before editing it. */

@@ -80,17 +80,20 @@ public record ParsedDraft(
   }
 
   private static Optional<PlainPolicy> render(String yaml) {
+    // Sentences need only the structure, and the semantic checks take longer than they do.
+    ErrorCollector syntax = new ErrorCollector();
+    Optional<FrameworkReader.UnvalidatedFramework> written =
+        new FrameworkReader().readUnvalidated(yaml, syntax);
+    if (written.isPresent() && syntax.hasNoErrors() && written.get().frameworkErrors().isEmpty()) {
+      return toPlainPolicy(written.get().framework());
+    }
     FrameworkReadResult read = new FrameworkReader().read(yaml.getBytes(StandardCharsets.UTF_8));
     return read.framework().isPresent()
         ? read.framework().flatMap(ParsedDraft::toPlainPolicy)
-        : new FrameworkReader()
-            .readUnvalidated(yaml, new ErrorCollector())
-            .flatMap(
-                unvalidated ->
-                    toPlainPolicy(unvalidated.framework())
-                        .map(
-                            policy ->
-                                InvalidSectionMask.of(policy, unvalidated.frameworkErrors())));
+        : written.flatMap(
+            unvalidated ->
+                toPlainPolicy(unvalidated.framework())
+                    .map(policy -> InvalidSectionMask.of(policy, unvalidated.frameworkErrors())));
   }
 
   /** A badly malformed framework cannot be rendered, so only its errors are shown. */

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
@@ -41,17 +42,22 @@ public final class ReferenceOptions {
           "facts", "Case details",
           "appointment asks", "Declarations");
 
-  private final PolicyNode root;
+  private final YamlLayout layout;
   private final String yaml;
+  private PolicyNode root = PolicyNode.MISSING;
   private Optional<Framework> framework = Optional.empty();
 
   /** Takes the whole document and its text, which is parsed only to put steps in order. */
-  ReferenceOptions(PolicyNode root, String yaml) {
-    this.root = root;
+  ReferenceOptions(YamlLayout layout, String yaml) {
+    this.layout = layout;
     this.yaml = yaml;
   }
 
-  PolicyNode root() {
+  /** Copies the document on first use, because many callers need only a few paths. */
+  synchronized PolicyNode root() {
+    if (!root.exists()) {
+      root = layout.node(PolicyPath.ROOT);
+    }
     return root;
   }
 
@@ -105,7 +111,7 @@ public final class ReferenceOptions {
   }
 
   private Stream<PolicyNode> members(String collection) {
-    return root.get(collection).children().stream();
+    return root().get(collection).children().stream();
   }
 
   private Stream<PolicyFormOption> ofKind(String kind, PolicyPath at, PolicyNode part) {
@@ -181,10 +187,10 @@ public final class ReferenceOptions {
    */
   private PolicyNode steps(PolicyPath at, PolicyNode part) {
     if (at.isWithin("case duties")) {
-      return root.get("case duties");
+      return root().get("case duties");
     }
     String enclosing = at.isBelow(PolicyPath.of("reviews")) ? at.segments().get(1) : "";
-    PolicyNode review = root.get("reviews").get(part.findText("review").orElse(enclosing));
+    PolicyNode review = root().get("reviews").get(part.findText("review").orElse(enclosing));
     if (review.isMapping()) {
       return review.get("steps");
     }
@@ -231,7 +237,7 @@ public final class ReferenceOptions {
 
   /** Returns the answers of a question, or of the fact that a condition tests. */
   private Stream<PolicyFormOption> ownAnswers(PolicyPath at, PolicyNode part) {
-    PolicyNode facts = root.get(factsAt(at));
+    PolicyNode facts = root().get(factsAt(at));
     if (part.has("fact")) {
       return answersOf(facts.get(part.text("fact")));
     }
@@ -249,7 +255,7 @@ public final class ReferenceOptions {
         at.ancestry().stream()
             .filter(path -> path.key().equals("asks"))
             .findFirst()
-            .map(root::at)
+            .map(root()::at)
             .orElse(PolicyNode.MISSING);
     return questions.children().stream()
         .filter(question -> !at.endsWith(question.key()))
@@ -269,7 +275,7 @@ public final class ReferenceOptions {
   private Stream<PolicyFormOption> ofBody(PolicyPath at, String collection) {
     Stream<PolicyNode> bodies =
         at.isBelow(PolicyPath.of("bodies"))
-            ? Stream.of(root.get("bodies").get(at.segments().get(1)))
+            ? Stream.of(root().get("bodies").get(at.segments().get(1)))
             : members("bodies");
     return bodies
         .flatMap(body -> body.get(collection).children().stream())

@@ -94,7 +94,7 @@ public record ChangeLine(String text, Risk risk, String effect) {
     Risk risk = affected > 0 ? Risk.AFFECTS_CASES : change.risk();
     if (overdue > 0) {
       risk = Risk.MAKES_OVERDUE;
-      effect.add(Plural.count(overdue, "live case becomes", "live cases become") + " overdue");
+      effect.add(Plural.count(overdue, "live case falls", "live cases fall") + " due at once");
     }
     if (affected > overdue) {
       long others = affected - overdue;

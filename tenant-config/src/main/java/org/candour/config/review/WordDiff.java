@@ -36,7 +36,11 @@ final class WordDiff {
     }
     List<String> onlyNew = without(added, gone);
     List<String> onlyOld = without(gone, added);
-    if (onlyNew.isEmpty() != onlyOld.isEmpty() && was.size() + is.size() > SHORT) {
+    // Scattered words would not read as a phrase.
+    if (onlyNew.isEmpty() != onlyOld.isEmpty()
+        && was.size() + is.size() > SHORT
+        && added.contains(String.join(" ", onlyNew))
+        && gone.contains(String.join(" ", onlyOld))) {
       return onlyOld.isEmpty()
           ? "adds “" + shorten(String.join(" ", onlyNew)) + "”"
           : "removes “" + shorten(String.join(" ", onlyOld)) + "”";

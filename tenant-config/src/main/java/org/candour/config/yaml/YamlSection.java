@@ -227,10 +227,10 @@ public final class YamlSection {
 
   /** Whether this section, or any within it, has one of these words as a key or a value. */
   public boolean hasAnywhere(List<String> sought) {
-    return hasAnywhere(keys, sought);
+    return hasAnywhere(keys, Set.copyOf(sought));
   }
 
-  private static boolean hasAnywhere(YamlNode node, List<String> sought) {
+  private static boolean hasAnywhere(YamlNode node, Set<String> sought) {
     if (node instanceof YamlNode.Keys mapping) {
       return mapping.entries().entrySet().stream()
           .anyMatch(

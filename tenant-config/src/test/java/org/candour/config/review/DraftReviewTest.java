@@ -197,7 +197,7 @@ class DraftReviewTest {
             compare(TEMPLATE.text(), draft)
                 .lines(Optional.of(new LiveCaseEffects(List.of(List.of(sooner), List.of()), true))))
         .extracting(ChangeLine::effect)
-        .containsExactly("1 live case becomes overdue", "");
+        .containsExactly("1 live case falls due at once", "");
   }
 
   @Test
