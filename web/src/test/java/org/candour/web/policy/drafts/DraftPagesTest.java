@@ -334,7 +334,7 @@ class DraftPagesTest {
                     new ChangeLine(
                         "Returns: 10 → 7 working days",
                         ChangeLine.Risk.MAKES_OVERDUE,
-                        "1 live case becomes overdue"))),
+                        "1 live case falls due at once"))),
             List.of(
                 new WordingMismatch(
                     "KE-H-02", "", "Your document says 10.", "Within 10 days.", "")),
@@ -356,7 +356,7 @@ class DraftPagesTest {
             "Return this version if you need one",
             "Changed",
             "Returns: 10 → 7 working days",
-            "1 live case becomes overdue",
+            "1 live case falls due at once",
             "Your document says 10.",
             "Sent by",
             "Examples updated",
