@@ -16,6 +16,7 @@ import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyFormSubmission;
+import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
@@ -56,16 +57,30 @@ public abstract class BuilderForm {
     this.root = policy.root().copy();
   }
 
+  /** Something that a new item will do. */
+  public record Effect(String title, String text) {}
+
+  public static Optional<BuilderForm> at(EditablePolicy policy, String at) {
+    return at(policy, at, new FormValues());
+  }
+
   /**
    * Returns the form for a document path; empty if it has none. The path of a collection gives the
    * form that adds to it.
+   *
+   * @param choice the type and {@link StepPlace} of a new step; by default, a task at the start
    */
-  public static Optional<BuilderForm> at(EditablePolicy policy, String at) {
+  public static Optional<BuilderForm> at(
+      EditablePolicy policy, String at, PolicyFormSubmission choice) {
     PolicyPath path = PolicyPath.of(at);
     PolicyPath parent = path.parent();
     if (policy.at(parent).hasKeys()) {
       if (path.isStepList()) {
-        return Optional.of(new PathwayStepForm(policy, path, ""));
+        StepType type = StepType.named(choice.text(StepPlace.TYPE)).orElse(StepType.TASK);
+        return Optional.of(new PathwayStepForm(StepPlace.chosen(policy, path, choice), type, ""));
+      }
+      if (path.endsWith("options") && parent.isStep() && policy.at(parent).has("decision")) {
+        return Optional.of(new OutcomesForm(policy, parent));
       }
       if (path.endsWith("asks") && (parent.isStep() || parent.isReviewKey("referral"))) {
         return Optional.of(new QuestionsForm(policy, parent));
@@ -88,7 +103,8 @@ public abstract class BuilderForm {
   private static Optional<BuilderForm> forMember(
       EditablePolicy policy, PolicyPath collection, String id) {
     if (collection.isStepList()) {
-      return Optional.of(new PathwayStepForm(policy, collection, id));
+      StepPlace place = StepPlace.of(policy, collection.child(id));
+      return Optional.of(new PathwayStepForm(place, place.typeOf(id), id));
     }
     return switch (collection.text()) {
       case "bodies" -> Optional.of(new PanelForm(policy, id));
@@ -99,6 +115,15 @@ public abstract class BuilderForm {
 
   public abstract String title();
 
+  /** Says where in the policy the item is; empty if its title is enough. */
+  public String caption() {
+    return "";
+  }
+
+  public List<Effect> effects() {
+    return List.of();
+  }
+
   abstract void fill(FormValues values);
 
   abstract List<InputGroup> groups(Entries entries);
@@ -107,7 +132,7 @@ public abstract class BuilderForm {
   abstract PolicyPath apply(Entries entries, PolicyDocument document);
 
   /** Adds the edits that follow from those that the form made. */
-  String complete(String edited) {
+  String complete(String edited, Entries entries) {
     return DependentEdits.apply(policy, edited);
   }
 
@@ -143,7 +168,7 @@ public abstract class BuilderForm {
     }
     String text;
     try {
-      text = complete(document.text());
+      text = complete(document.text(), entries);
     } catch (IllegalArgumentException notEditable) {
       return new Result(
           List.of(

@@ -24,11 +24,8 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   private static final String NONE = "none";
   private static final String STATUTORY = "closed office days count";
   private static final String NEW_QUESTION = "new question";
-  private static final String REQUEST = "the request";
-
-  /** The default for a new step, whose owner is chosen on the same form. */
-  private static final String REQUEST_OR_REFERRAL = "request or referral";
-
+  private static final String WITHIN = "within";
+  static final String REQUEST = "the request";
   private static final String MEETING = "next meeting of ";
   private static final String ANY_MEETING = "next meeting in the calendar of ";
   private static final Pattern BY_MEETING =
@@ -47,12 +44,12 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
         : step.items("limits").stream().findFirst().map(PolicyNode::orEmpty);
   }
 
-  void fill(FormValues values) {
-    String start = id.isEmpty() ? REQUEST_OR_REFERRAL : usualStart(step().text("who"));
+  /** Fills in the fields. A new deadline counts from the given event. */
+  void fill(FormValues values, String start) {
     Stream.of("within-of", "numbered-of").forEach(field -> values.put(field, start));
     Stream.of("every-of", "meeting-after", "answer-at")
         .forEach(field -> values.put(field, "referral"));
-    values.put(TYPE, firstLimit(step()).map(limit -> fill(limit, values)).orElse(NONE));
+    values.put(TYPE, firstLimit(step()).map(limit -> fill(limit, values)).orElse(WITHIN));
     firstLimit(step())
         .ifPresent(
             limit -> {
@@ -114,22 +111,8 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     return owner.matches("(each|every) .*");
   }
 
-  private static String usualStart(String owner) {
-    return isEachAgency(owner) ? REQUEST : "referral";
-  }
-
-  private static String chosenStart(Entries entries, String type) {
-    String chosen = entries.text(type + "-of");
-    return chosen.equals(REQUEST_OR_REFERRAL) ? usualStart(entries.text("who")) : chosen;
-  }
-
   private List<PolicyFormOption> events() {
-    List<PolicyFormOption> usual =
-        id.isEmpty()
-            ? PolicyFormOption.listOf(
-                REQUEST_OR_REFERRAL, "The request for an agency return, or else the referral")
-            : List.of();
-    return Stream.of(usual, named("referral", "request"), otherSteps(), named("dates", "delay"))
+    return Stream.of(named("referral", "request"), otherSteps(), named("dates", "delay"))
         .flatMap(List::stream)
         .toList();
   }
@@ -164,22 +147,26 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     return questions;
   }
 
-  List<FormField> inputs(List<PolicyFormOption> owners) {
+  private String savedType() {
+    return firstLimit(step()).map(limit -> fill(limit, new FormValues())).orElse(WITHIN);
+  }
+
+  /** A set time is asked for first, and the other kinds are folded away unless one is in use. */
+  List<InputGroup> groups(List<PolicyFormOption> approvers) {
+    boolean usual = savedType().equals(WITHIN);
+    FormField amount = FormField.of(Widget.AMOUNT, WITHIN, "Due within");
+    FormField start = FormField.select("within-of", "Counted from", events());
     List<PolicyFormOption> starts =
         PolicyFormOption.withFirst("referral", "The referral", otherSteps());
     List<FormField.Branch> types = new ArrayList<>();
-    if (firstLimit(step())
-        .filter(limit -> fill(limit, new FormValues()).equals(FormField.KEEP))
-        .isPresent()) {
+    if (savedType().equals(FormField.KEEP)) {
       types.add(FormField.branch(FormField.KEEP, "Keep the current time limit"));
     }
     types.addAll(
         List.of(
-            FormField.branch(
-                "within",
-                "Within a set time",
-                FormField.of(Widget.AMOUNT, "within", "How long?"),
-                FormField.select("within-of", "Counted from", events())),
+            usual
+                ? FormField.branch(WITHIN, "Within the time above, if you enter one")
+                : FormField.branch(WITHIN, "Within a set time", amount, start),
             FormField.branch(
                 "numbered",
                 "By a numbered working day",
@@ -216,9 +203,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
                 "Set for each case",
                 FormField.text("case", "How is the date agreed? (optional)")),
             FormField.branch(NONE, "No deadline")));
-    List<PolicyFormOption> approvers =
-        owners.stream().filter(owner -> !isEachAgency(owner.value())).toList();
-    return List.of(
+    List<FormField> kinds = List.of(
         FormField.oneOf(TYPE, "When is it due?", types),
         FormField.check(
             "statutory",
@@ -227,16 +212,25 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
             "extended-by",
             "Who can extend or set the date?",
             PolicyFormOption.withFirst("", "No one", approvers)));
+    return usual
+        ? List.of(
+            InputGroup.of("deadline", "", List.of(amount, start)),
+            InputGroup.folded("deadline-kinds", "Another kind of deadline, or none", "", kinds))
+        : List.of(InputGroup.of("deadline", "", kinds));
   }
 
   void apply(Entries entries, PolicyDocument document, PolicyNode step) {
     String type = entries.required(TYPE, "Select when it is due");
+    boolean timed = !entries.text(WITHIN).isEmpty();
+    if (!type.equals(WITHIN) && savedType().equals(WITHIN) && timed && entries.changed(WITHIN)) {
+      entries.reject(WITHIN, "Clear the time, or select “Within the time above”");
+    }
     if (entries.is(type + "-of", REQUEST) && !isEachAgency(entries.text("who"))) {
       entries.reject(
           type + "-of",
           "Select another event. Only a step that each organisation answers has a request");
     }
-    if (type.equals(NONE)) {
+    if (type.equals(NONE) || (type.equals(WITHIN) && !timed && savedType().equals(WITHIN))) {
       if (entries.changed("extended-by") && !entries.text("extended-by").isEmpty()) {
         entries.reject(TYPE, "Select a deadline, or select “No one” for who can extend it");
       }
@@ -365,8 +359,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
   }
 
   private static String start(Entries entries, String type) {
-    entries.required(type + "-of", "Select what the deadline is counted from");
-    return chosenStart(entries, type);
+    return entries.required(type + "-of", "Select what the deadline is counted from");
   }
 
   /**
@@ -432,7 +425,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     String type = entries.text(TYPE);
     String from = "“" + BuilderForm.label(events(), entries.text(type + "-of")) + "”";
     String event =
-        switch (chosenStart(entries, type)) {
+        switch (entries.text(type + "-of")) {
           case Paper.REFERRAL -> "the referral";
           case REQUEST -> REQUEST;
           default -> from;

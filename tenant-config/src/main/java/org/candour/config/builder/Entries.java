@@ -106,7 +106,8 @@ final class Entries {
                                     .isEmpty()))
             .max()
             .orElse(0);
-    int count = Math.max(empty, sent) + (text(BuilderForm.MORE).isEmpty() ? 0 : MORE_ROWS);
+    int more = empty == 0 ? 1 : MORE_ROWS;
+    int count = Math.max(empty, sent) + (text(BuilderForm.MORE).isEmpty() ? 0 : more);
     for (int number = 1; number <= Math.min(count, MAX_NEW_ROWS); number++) {
       rows.add(new RowKey("new-" + list + "." + number, ""));
     }

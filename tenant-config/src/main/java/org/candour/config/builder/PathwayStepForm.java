@@ -1,23 +1,24 @@
 package org.candour.config.builder;
 
+import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.candour.config.UploadContext;
+import java.util.Set;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
-import org.candour.config.form.ParsedDraft;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.RuleForm;
+import org.candour.config.form.SectionNames;
+import org.candour.config.form.SharedRule;
 import org.candour.config.pathway.IdleSettings;
-import org.candour.config.pathway.PathwayGraph;
+import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
-import org.candour.domain.criteria.Meaning;
 import org.candour.domain.rule.Sentence;
 
-/** Adds or changes a step: its name, owner, place in the pathway, deadline and options. */
+/** Adds or changes a step: what every type has, around the {@link TypeInputs} of its own. */
 public final class PathwayStepForm extends BuilderForm {
   /** The field for what the step waits for. */
   public static final String AFTER = "after";
@@ -25,160 +26,139 @@ public final class PathwayStepForm extends BuilderForm {
   /** The field for the steps that will wait for a new step. */
   public static final String BEFORE = "before";
 
-  private static final String TASK = "duty";
-  private static final String DECISION = "decision";
-  private static final String APPROVAL = "endorsement";
-  private static final String WHO = "who";
-  private static final String NEW_WHO = "who-new";
-  private static final String NO_MEETING = "without-meeting";
-  private static final String GATE = "gate";
+  static final String NAME = "name";
+  static final String WHO = "who";
 
-  private final PolicyPath stepsPath;
+  private static final String NEW_WHO = "who-new";
+  private static final String FORMAL_NAME = "formal-name";
+  private static final String NO_MEETING = "without-meeting";
+  private static final String ESCALATION = "escalation";
+  private static final String GUIDANCE = "guidance";
+  private static final String ANSWERS = "answers";
+
+  private final StepPlace place;
+  private final StepType type;
   private final String id;
   private final PolicyNode step;
   private final StepOrder order;
+  private final TypeInputs typeInputs;
   private final SourceInputs source;
   private final DeadlineInputs deadline;
-  private final OptionInputs decisionOptions;
+  private final ReminderInputs reminders;
 
-  PathwayStepForm(EditablePolicy policy, PolicyPath stepsPath, String id) {
-    super(policy);
-    this.stepsPath = stepsPath;
+  /** Creates the form for a step, or for a new one if the id is empty. */
+  PathwayStepForm(StepPlace place, StepType type, String id) {
+    super(place.policy);
+    this.place = place;
+    this.type = type;
     this.id = id;
-    this.step = root.at(stepsPath).get(id);
-    this.order = StepOrder.asDrawn(policy, stepsPath);
+    this.step = root.at(place.stepsPath).get(id);
+    this.order = place.order;
+    this.typeInputs = TypeInputs.of(place, type, step);
     this.source = new SourceInputs(policy);
-    this.deadline = new DeadlineInputs(policy, root, stepsPath, id);
-    this.decisionOptions =
-        new OptionInputs(step.get("options"), order.stepsExcept(id), stepsPath.child(id));
+    this.deadline = new DeadlineInputs(policy, root, place.stepsPath, id);
+    this.reminders = new ReminderInputs(policy, step);
   }
 
   @Override
   public String title() {
-    return id.isEmpty() ? "Add a step" : order.name(id);
+    return id.isEmpty() ? type.label() : order.name(id);
   }
 
-  private boolean inReview() {
-    return stepsPath.isWithin("reviews");
+  @Override
+  public String caption() {
+    return id.isEmpty() ? place.caption() : place.reviewName() + ": " + type.label();
   }
 
-  private String currentKind() {
-    return Stream.of(DECISION, APPROVAL).filter(step::has).findFirst().orElse(TASK);
+  @Override
+  public List<Effect> effects() {
+    return id.isEmpty() ? typeInputs.effects() : List.of();
   }
 
-  private String kind(Entries entries) {
-    return id.isEmpty() && inReview() && !entries.text("kind").isEmpty()
-        ? entries.text("kind")
-        : currentKind();
+  private boolean isDuty() {
+    return type.key().equals("duty");
+  }
+
+  private boolean isDecision() {
+    return type.key().equals("decision");
+  }
+
+  /** A role that is filled for each review can own a step only if this review fills it. */
+  private List<PolicyFormOption> parties() {
+    return options(place.stepsPath, "posts", "bodies", "chairs", "agencies", "tags", "outside").stream()
+        .filter(
+            party ->
+                !root.get("posts").get(party.value()).get("per review").is("yes")
+                    || place.reviewer().filter(party.value()::equals).isPresent())
+        .toList();
   }
 
   private List<PolicyFormOption> owners() {
-    return inReview()
-        ? options(
-            stepsPath, "posts", "bodies", "each", "chairs", "agencies", "tags", "outside", "every")
-        : options(stepsPath, "posts", "bodies", "chairs", "agencies", "tags", "outside", "every");
+    if (type != StepType.ASK_AGENCIES) {
+      return PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", parties());
+    }
+    return place.inReview() ? options(place.stepsPath, "each", "every") : options(place.stepsPath, "every");
   }
 
   @Override
   void fill(FormValues values) {
-    values.put("kind", currentKind());
-    values.put("name", id.isEmpty() ? "" : order.name(id));
-    values.put("formal-name", step.has("task") ? step.text(currentKind()) : "");
-    values.put(WHO, step.text(WHO));
+    values.put(NAME, id.isEmpty() ? "" : order.name(id));
+    values.put(FORMAL_NAME, step.has("task") ? step.text(type.key()) : "");
+    values.put(WHO, id.isEmpty() ? place.businessUnit() : step.text(WHO));
     values.put("who-type", "posts");
     values.tick(NO_MEETING, step.text("without a meeting").equals("yes"));
-    values.putAll(AFTER, StepOrder.links(step, StepOrder.AFTER));
-    values.putAll("tells", step.texts("tells"));
-    values.put(
-        "escalation",
-        step.has("if they disagree") ? step.text("if they disagree") : PanelForm.NOT_SET);
-    values.put("on", step.text("on"));
-    values.tick(GATE, id.isEmpty());
-    values.put("silence", step.has("silence means") ? step.text("silence means") : "waits");
-    deadline.fill(values);
-    decisionOptions.fill(values);
+    values.putAll(AFTER, id.isEmpty() ? place.after : StepOrder.links(step, StepOrder.AFTER));
+    values.putAll(BEFORE, place.waitingFor(type));
+    values.put(ESCALATION, step.findText("if they disagree").orElse(PanelForm.NOT_SET));
+    values.put(GUIDANCE, String.join("\n", step.texts(GUIDANCE)));
+    values.put(ANSWERS, String.join("\n", SectionNames.namesExcept(step.get(ANSWERS), "")));
+    values.put(RuleForm.SAYS, source.definition(step).text("says"));
+    typeInputs.fill(values);
+    if (id.isEmpty() && otherNames().contains(values.text(NAME))) {
+      values.put(NAME, "");
+    }
+    String above = place.after.stream().map(StepOrder::stepOf).findFirst().orElse("referral");
+    deadline.fill(values, type == StepType.ASK_AGENCIES ? DeadlineInputs.REQUEST : above);
+    reminders.fill(values);
+  }
+
+  private List<String> otherNames() {
+    return order.stepsExcept(id).stream().map(PolicyFormOption::label).toList();
   }
 
   @Override
   List<InputGroup> groups(Entries entries) {
     List<InputGroup> groups = new ArrayList<>();
-    groups.add(InputGroup.of("about", "Name and responsibility", about()));
-    groups.add(InputGroup.of("order", "Order", orderInputs()));
-    groups.add(InputGroup.of("deadline", "Deadline", deadline.inputs(owners())));
-    if (offers(DECISION)) {
-      groups.add(
-          decisionOptions.group(
-              entries,
-              FormField.select(
-                  "escalation",
-                  "Where does a disagreement go?",
-                  options(stepsPath, "not set", "ladders"))));
-    }
-    if (offers(APPROVAL)) {
-      groups.add(InputGroup.of("approval", "Approval", approvalInputs()));
-    }
-    if (offers(TASK)) {
-      List<PolicyFormOption> recipients =
-          options(
-              stepsPath,
-              "referrer",
-              "each",
-              "posts",
-              "bodies",
-              "chairs",
-              "agencies",
-              "tags",
-              "outside");
-      groups.add(
-          InputGroup.of(
-              "notice",
-              "Notifications",
-              List.of(
-                  FormField.of(
-                      Widget.BOXES,
-                      "tells",
-                      "Who does this task notify? (optional)",
-                      recipients))));
-    }
-    groups.add(source.group(id.isEmpty() ? "refuse" : ""));
+    groups.add(InputGroup.of("about", "", about()));
+    groups.addAll(deadline.groups(parties()));
+    groups.add(InputGroup.of("source", "", source.citationInputs()));
+    groups.add(InputGroup.folded("order", "Change the order", "", orderInputs()));
+    groups.add(InputGroup.folded("reminders", "Reminders", "", reminders.inputs()));
+    groups.add(
+        InputGroup.folded(
+            "wording",
+            "Guidance, wording and other settings",
+            id.isEmpty() ? "" : "Saving keeps any setting that this page does not show. You can change those in the text editor.",
+            otherInputs()));
     return groups;
   }
 
-  private boolean offers(String kind) {
-    return (id.isEmpty() && inReview()) || currentKind().equals(kind);
-  }
-
   private List<FormField> about() {
-    List<FormField> inputs = new ArrayList<>();
-    inputs.add(
-        FormField.text("name", "Name of the step").withHint("For example, Send the meeting pack"));
-    if (step.has("task")) {
-      inputs.add(FormField.text("formal-name", "Name in rules and explanations"));
+    List<FormField> inputs = new ArrayList<>(typeInputs.inputs());
+    String question =
+        switch (type) {
+          case ASK_AGENCIES -> "Which agencies are asked?";
+          case DECISION -> "Who decides?";
+          case APPROVAL -> "Who approves it?";
+          case SIGN_OFF -> "Who signs it off?";
+          default -> "Who does it?";
+        };
+    inputs.add(FormField.select(WHO, question, owners()));
+    if (type != StepType.ASK_AGENCIES) {
+      inputs.add(FormField.text(NEW_WHO, "Name of the role, panel or organisation"));
+      inputs.add(FormField.select("who-type", "What is it?", PartyChoices.TYPES));
     }
-    if (id.isEmpty() && inReview()) {
-      inputs.add(
-          FormField.of(
-              Widget.RADIOS,
-              "kind",
-              "Type of step",
-              PolicyFormOption.listOf(
-                  TASK, "A task, notice or agency return",
-                  DECISION, "A decision between options",
-                  APPROVAL, "Approval of an earlier decision")));
-    }
-    inputs.add(
-        FormField.select(
-            WHO,
-            "Who is responsible?",
-            PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", owners())));
-    inputs.add(FormField.text(NEW_WHO, "Name of the role, panel or organisation"));
-    inputs.add(FormField.select("who-type", "What is it?", PartyChoices.TYPES));
-    if (offers(DECISION) || offers(APPROVAL)) {
-      inputs.add(
-          FormField.check(
-              NO_MEETING,
-              "The panel or group decides this without a meeting: each member is asked to respond"));
-    }
+    inputs.add(FormField.text(NAME, "Name of the step"));
     return inputs;
   }
 
@@ -191,7 +171,7 @@ public final class PathwayStepForm extends BuilderForm {
                 step.has(StepOrder.AFTER_ONE_OF)
                     ? "It also waits for one of several steps, which you can change in the text editor."
                     : "If you select none, it starts as soon as the case is referred."));
-    if (id.isEmpty() && !order.steps().keys().isEmpty()) {
+    if (id.isEmpty()) {
       inputs.add(
           FormField.of(
                   Widget.BOXES,
@@ -204,135 +184,134 @@ public final class PathwayStepForm extends BuilderForm {
     return inputs;
   }
 
-  private List<FormField> approvalInputs() {
-    List<PolicyFormOption> decisions =
-        order.stepsExcept(id).stream()
-            .filter(other -> order.steps().get(other.value()).has(DECISION))
-            .toList();
+  private List<FormField> otherInputs() {
     List<FormField> inputs = new ArrayList<>();
-    inputs.add(FormField.select("on", "Which decision is approved or sent back?", decisions));
-    if (id.isEmpty()) {
-      inputs.add(
-          FormField.check(GATE, "The steps that follow that decision wait for this approval"));
-    }
     inputs.add(
-        FormField.select(
-            "silence",
-            "What happens if there is no response by the deadline?",
-            PolicyFormOption.listOf(
-                "waits",
-                "The review waits",
-                "agrees",
-                "It counts as approval",
-                "refuses",
-                "The decision is sent back",
-                PanelForm.NOT_SET,
-                "Not set")));
+        FormField.of(Widget.LINES, GUIDANCE, "Guidance (optional)")
+            .withHint("It is shown on the step’s page. Each line is a paragraph."));
+    if (step.has(ANSWERS) || Set.of(StepType.TASK, StepType.NOTIFY).contains(type)) {
+      inputs.add(
+          FormField.of(Widget.LINES, ANSWERS, "Ways to complete it (optional)")
+              .withHint("One on each line, such as Agreed and Not needed."));
+    }
+    if (isDecision()) {
+      inputs.add(
+          FormField.select(
+              ESCALATION,
+              "Where does a disagreement go?",
+              options(place.stepsPath, "not set", "ladders")));
+    }
+    if (!isDuty()) {
+      inputs.add(
+          FormField.check(
+              NO_MEETING,
+              "The panel or group decides this without a meeting: each member is asked to respond"));
+    }
+    if (step.has("task")) {
+      inputs.add(FormField.text(FORMAL_NAME, "Name in rules and explanations"));
+    }
+    inputs.addAll(
+        id.isEmpty()
+            ? SourceInputs.ruleInputs("refuse")
+            : List.of(FormField.text(RuleForm.SAYS, "What does your document say?")));
     return inputs;
   }
 
   @Override
   PolicyPath apply(Entries entries, PolicyDocument document) {
-    String kind = kind(entries);
-    String name =
-        entries.name(
-            "name",
-            "Enter the name of the step",
-            order.stepsExcept(id).stream().map(PolicyFormOption::label).toList());
-    String stepId = id.isEmpty() ? document.add(stepsPath, name, PolicyNode.empty()) : id;
-    PolicyNode changed = document.open(stepsPath).open(stepId);
-    if (entries.changed("name")) {
-      changed.set(step.has("task") ? "task" : kind, name);
+    if (id.isEmpty()) {
+      place.whyNot(type).ifPresent(why -> entries.reject("", "This step cannot go here. " + why));
     }
-    if (step.has("task") && entries.changed("formal-name")) {
-      changed.set(
-          kind,
-          entries.name("formal-name", "Enter the name used in rules and explanations", List.of()));
+    String name = entries.name(NAME, "Enter the name of the step", otherNames());
+    String stepId = id.isEmpty() ? document.add(place.stepsPath, name, PolicyNode.empty()) : id;
+    PolicyPath path = place.stepsPath.child(stepId);
+    PolicyNode changed = document.open(path);
+    if (id.isEmpty() || entries.changed(NAME)) {
+      changed.set(step.has("task") ? "task" : type.key(), name);
     }
     changed.set(WHO, owner(entries, document));
-    if (entries.ticked(NO_MEETING)
-        && (kind.equals(TASK) || !document.root().get("bodies").has(changed.text(WHO)))) {
-      entries.reject(
-          NO_MEETING, "Untick this, unless the step is a decision or approval by a panel or group");
+    if (id.isEmpty() || entries.changed(AFTER)) {
+      StepOrder.setLinks(changed, StepOrder.AFTER, entries.all(AFTER));
     }
-    if (entries.changed(NO_MEETING)) {
-      changed.set("without a meeting", entries.ticked(NO_MEETING) ? "yes" : "");
-    }
-    applyOrder(entries, document, stepId);
     if (id.isEmpty()) {
+      place(entries, document, path);
       source.defineMainRule(entries, document, changed, sentence(entries), "refuse");
     } else {
       PolicyDocument.reword(changed, sentence(entries.initial()), sentence(entries));
     }
-    switch (kind) {
-      case DECISION -> {
-        decisionOptions.apply(entries, changed.open("options"));
-        changed.set(
-            "if they disagree", entries.required("escalation", "Select where a disagreement goes"));
-        if (id.isEmpty()) {
-          askForReasons(entries, document, changed, "Reasons for the decision");
-        }
-      }
-      case APPROVAL -> applyApproval(entries, document, stepId);
-      default -> applyTask(entries, changed);
-    }
+    typeInputs.apply(entries, document, path);
+    applyOthers(entries, document, changed);
     if (id.isEmpty()) {
-      StepRelinker relinker = new StepRelinker(document.open(stepsPath));
-      relinker.insert(stepId, entries.all(BEFORE));
-      if (kind.equals(APPROVAL) && entries.ticked(GATE)) {
-        relinker.holdFor(stepId);
-      }
-      if (kind.equals(APPROVAL)) {
-        entries.all(BEFORE).stream()
-            .filter(relinker::hasChangedBranch)
-            .findFirst()
-            .ifPresent(
-                later ->
-                    entries.reject(
-                        BEFORE,
-                        "“"
-                            + order.name(later)
-                            + "” is also needed in cases that never reach this approval. Clear its box, or select another decision"));
-      }
+      relink(entries, document, stepId);
     }
     deadline.apply(entries, document, changed);
-    if (entries.changed(AFTER, BEFORE, "on")
-        && !order.isInCycle(stepId)
-        && new StepOrder(document.open(stepsPath)).isInCycle(stepId)) {
+    reminders.apply(entries, document, changed);
+    if (!order.isInCycle(stepId) && document.order(place.stepsPath).isInCycle(stepId)) {
       entries.reject(
           AFTER,
-          "These steps would wait for each other, so none could start. To repeat a step, give a decision an option that goes back to it");
+          "These steps would wait for each other, so none could start. To repeat a step, give a decision an outcome that goes back to it");
     }
-    return stepsPath.child(stepId);
+    return path;
+  }
+
+  private void applyOthers(Entries entries, PolicyDocument document, PolicyNode changed) {
+    if (step.has("task") && entries.changed(FORMAL_NAME)) {
+      changed.set(
+          type.key(),
+          entries.name(FORMAL_NAME, "Enter the name used in rules and explanations", List.of()));
+    }
+    if (entries.ticked(NO_MEETING) && !document.root().get("bodies").has(changed.text(WHO))) {
+      entries.reject(NO_MEETING, "Untick this, unless a panel or group decides");
+    }
+    if (entries.changed(NO_MEETING)) {
+      changed.set("without a meeting", entries.ticked(NO_MEETING) ? "yes" : "");
+    }
+    if (isDecision()) {
+      changed.set(
+          "if they disagree", entries.required(ESCALATION, "Select where a disagreement goes"));
+    }
+    if (entries.changed(GUIDANCE)) {
+      changed.set(GUIDANCE, entries.lines(GUIDANCE));
+    }
+    if (isDuty() && entries.changed(ANSWERS)) {
+      changed.set(
+          ANSWERS,
+          entries.lines(ANSWERS).isEmpty()
+              ? ""
+              : QuestionsForm.answers(entries, ANSWERS, step.get(ANSWERS)));
+    }
+    if (!id.isEmpty() && entries.changed(RuleForm.SAYS)) {
+      entries.required(RuleForm.SAYS, "Enter what your document says, in one sentence");
+      source.cite(entries, document, changed, entries.sentence(RuleForm.SAYS));
+    }
+  }
+
+  /** New wording applies to this step alone, even if others share its rule. */
+  @Override
+  String complete(String edited, Entries entries) {
+    String text = super.complete(edited, entries);
+    if (id.isEmpty() || !entries.changed(RuleForm.SAYS)) {
+      return text;
+    }
+    PolicyPath path = place.stepsPath.child(id);
+    EditablePolicy changed = EditablePolicy.of(text).orElseThrow(IllegalArgumentException::new);
+    String rule = changed.ruleAt(path).orElseThrow(IllegalArgumentException::new);
+    return new SharedRule(changed, rule).rewordAt(path.text(), entries.text(RuleForm.SAYS));
   }
 
   @Override
   List<PolicyFieldError> objections(String edited) {
-    List<IdleSettings.Finding> known = idleSettings(policy.yaml());
-    return idleSettings(edited).stream()
-        .filter(finding -> known.stream().noneMatch(finding::isLike))
+    return IdleSettings.firstAdded(policy, edited, place.stepsPath).stream()
         .map(
             finding ->
                 new PolicyFieldError(finding.deadline() ? "deadline" : AFTER, finding.message()))
-        .limit(1)
-        .toList();
-  }
-
-  private List<IdleSettings.Finding> idleSettings(String text) {
-    return ParsedDraft.of(text, UploadContext.unknown()).lenientFramework().stream()
-        .flatMap(framework -> framework.pathways().stream())
-        .filter(review -> PathwayGraph.stepsPath(review).equals(stepsPath.text()))
-        .flatMap(
-            review ->
-                review.steps().stream()
-                    .flatMap(other -> new IdleSettings(review, other).findings()))
         .toList();
   }
 
   private String sentence(Entries entries) {
     String owner =
         entries.is(WHO, NEW_WHO) ? entries.text(NEW_WHO) : label(owners(), entries.text(WHO));
-    return "Responsibility for “" + entries.text("name") + "”: " + Sentence.withFullStop(owner);
+    return "Responsibility for “" + entries.text(NAME) + "”: " + Sentence.withFullStop(owner);
   }
 
   private String owner(Entries entries, PolicyDocument document) {
@@ -342,71 +321,49 @@ public final class PathwayStepForm extends BuilderForm {
         : entries.required(WHO, "Select who is responsible");
   }
 
-  private void applyOrder(Entries entries, PolicyDocument document, String stepId) {
-    PolicyNode own = document.open(stepsPath).get(stepId);
-    if (entries.changed(AFTER)) {
-      StepOrder.setLinks(own, StepOrder.AFTER, entries.all(AFTER));
+  /** Gives a new step its place in the text and its stage. */
+  private void place(Entries entries, PolicyDocument document, PolicyPath path) {
+    PolicyNode own = document.open(path);
+    StepOrder written = new StepOrder(root.at(place.stepsPath));
+    List<String> later =
+        written.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
+    later.stream()
+        .findFirst()
+        .or(() -> written.firstBelow(entries.all(AFTER)))
+        .ifPresent(first -> document.placeAbove(path, place.stepsPath.child(first)));
+    document.order(place.stepsPath).takeStageFromAbove(path.key());
+    boolean laterStays =
+        later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));
+    // An approval outlasts an ending by its own decision without being told to.
+    boolean stays =
+        type == StepType.APPROVAL
+            ? order.steps().get(entries.text("on")).text("even when closed").equals("yes")
+            : order.followsClosure(entries.all(AFTER)) || laterStays;
+    if (stays) {
+      own.set("even when closed", "yes");
     }
-    if (id.isEmpty()) {
-      StepOrder written = new StepOrder(root.at(stepsPath));
-      List<String> later =
-          written.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
+  }
+
+  /** Makes the steps below a new one wait for it. A statutory step follows any decision. */
+  private void relink(Entries entries, PolicyDocument document, String added) {
+    StepRelinker relinker = new StepRelinker(document.open(place.stepsPath));
+    List<String> later = entries.all(BEFORE);
+    relinker.insert(added, later);
+    if (type == StepType.APPROVAL) {
+      relinker.holdFor(added);
+      for (String moved : later.stream().filter(relinker::hasChangedBranch).toList()) {
+        entries.reject(
+            BEFORE,
+            order.quoted(moved)
+                + " is also needed in cases that never reach this approval. Clear its box, or select another decision");
+      }
+    } else if (!typeInputs.goesOnWith().isEmpty()) {
+      // A step that other branches need too would lapse with an outcome that they never reach.
+      StepOrder now = document.order(place.stepsPath);
       later.stream()
-          .findFirst()
-          .or(() -> written.firstBelow(entries.all(AFTER)))
-          .ifPresent(first -> document.placeAbove(stepsPath.child(stepId), stepsPath.child(first)));
-      boolean laterStays =
-          later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));
-      // An approval outlasts an ending by its own decision without being told to.
-      boolean stays =
-          kind(entries).equals(APPROVAL)
-              ? order.steps().get(entries.text("on")).text("even when closed").equals("yes")
-              : order.followsClosure(entries.all(AFTER)) || laterStays;
-      if (stays) {
-        own.set("even when closed", "yes");
-      }
+          .filter(other -> type == StepType.SIGN_OFF || !place.isStatutory(other))
+          .filter(other -> relinker.appliesWhenever(added, other))
+          .forEach(other -> now.follow(other, added, List.of(typeInputs.goesOnWith())));
     }
-  }
-
-  private void applyTask(Entries entries, PolicyNode changed) {
-    if (entries.changed("tells")) {
-      changed.set("tells", entries.all("tells"));
-      if (!changed.has("tells")) {
-        changed.remove("notice says");
-      }
-    }
-    if (id.isEmpty() && entries.text(WHO).matches("(each|every) .*")) {
-      changed
-          .open("answers")
-          .set("given", "Information provided")
-          .set("nothing-held", "No information held");
-    }
-  }
-
-  private void applyApproval(Entries entries, PolicyDocument document, String stepId) {
-    PolicyNode changed = document.open(stepsPath).open(stepId);
-    String decision = entries.required("on", "Select the decision that is approved");
-    changed.set("on", decision);
-    changed.set(
-        "silence means",
-        entries.required("silence", "Select what happens if there is no response"));
-    if (id.isEmpty()) {
-      List<String> others = new ArrayList<>(entries.all(AFTER));
-      others.remove(decision);
-      StepOrder.setLinks(changed, StepOrder.AFTER, others);
-      changed.open("outcomes").open("approved").set("name", "Approved").set("then", "goes on");
-      changed.open("outcomes").open("sent-back").set("name", "Sent back").set("then", "goes back");
-      askForReasons(entries, document, changed, "Why is it being sent back?")
-          .set("for", "sent-back");
-    }
-  }
-
-  private PolicyNode askForReasons(
-      Entries entries, PolicyDocument document, PolicyNode added, String wording) {
-    PolicyNode question =
-        added.open("asks").open("reasons").set("name", wording).set("takes", "text");
-    question.set("means", Meaning.REASONS.keyword());
-    QuestionsForm.require(policy, entries, document, question, wording);
-    return question;
   }
 }

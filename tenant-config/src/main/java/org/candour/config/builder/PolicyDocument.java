@@ -47,6 +47,10 @@ final class PolicyDocument {
     return node;
   }
 
+  StepOrder order(PolicyPath steps) {
+    return new StepOrder(open(steps));
+  }
+
   /** Adds a named entry to a collection and returns its generated id. */
   String add(PolicyPath collection, String name, Object value) {
     Set<String> taken = new HashSet<>(IdNamespaces.taken(original, collection));

@@ -61,6 +61,12 @@ final class QuestionsForm extends BuilderForm {
         .defineRule(entries, document, question, RuleDefaults.mustAnswer(name), "refuse");
   }
 
+  static void rename(PolicyNode question, String name) {
+    PolicyDocument.reword(
+        question, RuleDefaults.mustAnswer(question.text("name")), RuleDefaults.mustAnswer(name));
+    question.set("name", name);
+  }
+
   private boolean isReferral() {
     return path.isReviewKey("referral");
   }
@@ -240,6 +246,9 @@ final class QuestionsForm extends BuilderForm {
     }
     List<String> names = new ArrayList<>();
     for (RowKey row : rows(entries)) {
+      if (entries.ticked(row.field("remove")) || entries.changed(row.field("type"))) {
+        keepDocumentInUse(entries, row);
+      }
       if (entries.ticked(row.field("remove"))) {
         changed.get("asks").remove(row.id());
       } else if (isDetail(row.id())) {
@@ -282,9 +291,24 @@ final class QuestionsForm extends BuilderForm {
     return path.child("asks");
   }
 
+  private void keepDocumentInUse(Entries entries, RowKey row) {
+    if (row.isNew() || !path.isStep() || !askedQuestions.get(row.id()).get("takes").is("document")) {
+      return;
+    }
+    StepOrder order = new StepOrder(root.at(path.parent()));
+    for (PolicyNode other : order.steps().children()) {
+      if (other.get("asks").get(row.id()).has("signs off")
+          || other.get("publishes").get("document").is(row.id())) {
+        entries.reject(
+            row.field("name"),
+            order.quoted(other.key()) + " needs this document. Change or remove that step first");
+      }
+    }
+  }
+
   /** This form shows the default question, so its absence is the author's choice. */
   @Override
-  String complete(String edited) {
+  String complete(String edited, Entries entries) {
     return edited;
   }
 
@@ -333,9 +357,7 @@ final class QuestionsForm extends BuilderForm {
   private void applyQuestion(Entries entries, RowKey row, PolicyNode question) {
     String name = entries.text(row.field("name"));
     if (entries.changed(row.field("name"))) {
-      PolicyDocument.reword(
-          question, RuleDefaults.mustAnswer(question.text("name")), RuleDefaults.mustAnswer(name));
-      question.set("name", name);
+      rename(question, name);
     }
     if (entries.changed(row.field("hint"))) {
       question.set("hint", entries.sentence(row.field("hint")));
@@ -377,7 +399,7 @@ final class QuestionsForm extends BuilderForm {
   }
 
   /** An answer keeps its id if its wording is unchanged or it is reworded in the same position. */
-  private static PolicyNode answers(Entries entries, String field, PolicyNode before) {
+  static PolicyNode answers(Entries entries, String field, PolicyNode before) {
     List<String> lines = entries.lines(field);
     if (lines.size() < 2) {
       entries.reject(field, "Enter at least 2 possible answers, one on each line");

@@ -27,25 +27,9 @@ record SourceInputs(EditablePolicy policy) {
    *     no main rule, and so does not ask for its wording
    */
   InputGroup group(String usual) {
-    List<FormField> inputs = new ArrayList<>();
+    List<FormField> inputs = new ArrayList<>(citationInputs());
     if (!usual.isEmpty()) {
-      inputs.add(
-          FormField.text(RuleForm.SAYS, "What does your document say? (optional)")
-              .withHint("Leave this empty to use a sentence written from your answers."));
-    }
-    List<PolicyFormOption> documents = new ArrayList<>(policy.documents());
-    documents.addAll(
-        PolicyFormOption.listOf(NewSourceDocument.OWN, "A local decision or another document"));
-    inputs.add(FormField.select(RuleForm.DOCUMENT, "Which document?", documents));
-    inputs.add(FormField.text(NewSourceDocument.NAME, "Name of the decision or document"));
-    inputs.add(FormField.text(RuleForm.SECTION, "Which section? (optional)"));
-    if (!usual.isEmpty()) {
-      inputs.add(
-          FormField.select(RuleForm.LEVEL, "What happens if the rule is not followed?", LEVELS)
-              .withHint(
-                  "The usual setting is: "
-                      + Sentence.uncapitalise(BuilderForm.label(LEVELS, usual))
-                      + "."));
+      inputs.addAll(ruleInputs(usual));
     }
     return new InputGroup(
         "source",
@@ -56,6 +40,27 @@ record SourceInputs(EditablePolicy policy) {
         List.of(),
         "",
         inputs);
+  }
+
+  List<FormField> citationInputs() {
+    List<PolicyFormOption> documents = new ArrayList<>(policy.documents());
+    documents.addAll(
+        PolicyFormOption.listOf(NewSourceDocument.OWN, "A local decision or another document"));
+    return List.of(
+        FormField.select(RuleForm.DOCUMENT, "Where does this rule come from?", documents),
+        FormField.text(RuleForm.SECTION, "Section (optional)"),
+        FormField.text(NewSourceDocument.NAME, "Name of the decision or document"));
+  }
+
+  static List<FormField> ruleInputs(String usual) {
+    return List.of(
+        FormField.text(RuleForm.SAYS, "What does your document say? (optional)")
+            .withHint("Leave this empty to use a sentence written from your answers."),
+        FormField.select(RuleForm.LEVEL, "What happens if the rule is not followed?", LEVELS)
+            .withHint(
+                "The usual setting is: "
+                    + Sentence.uncapitalise(BuilderForm.label(LEVELS, usual))
+                    + "."));
   }
 
   /** Defines a new item's main rule, with the user's wording and enforcement if they gave any. */
@@ -120,7 +125,7 @@ record SourceInputs(EditablePolicy policy) {
     }
   }
 
-  private PolicyNode definition(PolicyNode section) {
+  PolicyNode definition(PolicyNode section) {
     return policy
         .ruleDefinitionPath(section.text("rule"))
         .map(policy::at)

@@ -75,6 +75,38 @@ record StepOrder(PolicyNode steps) {
     return steps.get(id).has("task") ? steps.get(id).text("task") : SectionNames.nameOf(steps, id);
   }
 
+  String quoted(String id) {
+    return "“" + name(id) + "”";
+  }
+
+  /** Sets which outcomes a step follows, wherever it already waits for an earlier one. */
+  void follow(String id, String earlier, List<String> outcomes) {
+    for (String key : List.of(AFTER, AFTER_ONE_OF)) {
+      List<String> links = links(steps.get(id), key);
+      if (links.stream().map(StepOrder::stepOf).anyMatch(earlier::equals)) {
+        links.replaceAll(link -> stepOf(link).equals(earlier) ? earlier : link);
+        outcomes.forEach(outcome -> links.add(earlier + "=" + outcome));
+        setLinks(steps.get(id), key, links);
+      }
+    }
+  }
+
+  /** Makes a step wait for an earlier one, unless it always does. */
+  void require(String id, String earlier) {
+    if (!awaitedBy(id).contains(earlier)) {
+      List<String> links = links(steps.get(id), AFTER);
+      links.add(earlier);
+      setLinks(steps.get(id), AFTER, links);
+    }
+  }
+
+  void takeStageFromAbove(String id) {
+    leadingTo(id).stream()
+        .flatMap(above -> steps.get(above).findText("stage").stream())
+        .findFirst()
+        .ifPresent(stage -> steps.get(id).set("stage", stage));
+  }
+
   /** Returns every step except one. */
   List<PolicyFormOption> stepsExcept(String except) {
     return steps.keys().stream()

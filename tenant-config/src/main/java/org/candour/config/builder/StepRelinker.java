@@ -195,7 +195,7 @@ final class StepRelinker {
   }
 
   /** Returns whether one step is on every branch that another was on. */
-  private boolean appliesWhenever(String step, String other) {
+  boolean appliesWhenever(String step, String other) {
     Map<String, Set<String>> taken = original.branchesOf(other);
     return order.branchesOf(step).entrySet().stream().allMatch(needed -> isWithin(taken, needed));
   }

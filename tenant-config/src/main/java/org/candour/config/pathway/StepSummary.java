@@ -135,7 +135,15 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   /** Describes how an outcome ends the review or loops back; empty if the review just continues. */
   public String effect(String outcome) {
     List<String> repeated =
-        StepGraph.repeatedAfter(step, outcome).stream().map(this::quoted).toList();
+        StepGraph.repeatedAfter(step, outcome).stream()
+            .filter(id -> !id.equals(step.id()))
+            .map(this::quoted)
+            .toList();
+    if (step.goesBack(outcome)) {
+      return repeated.isEmpty()
+          ? "Is decided again"
+          : "Goes back to " + Sentence.and(repeated) + ", then is decided again";
+    }
     if (!repeated.isEmpty()) {
       return "Goes back to " + Sentence.and(repeated);
     }

@@ -2,7 +2,7 @@ package org.candour.config.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,6 +13,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
+import org.candour.config.form.ReviewCopy;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
@@ -55,13 +56,19 @@ public final class Author {
 
   /** Changes the text directly, to stand for a policy that was stored earlier. */
   public Author with(String path, Object value) {
-    policy =
-        EditablePolicy.of(YamlEdits.set(policy.yaml(), PolicyPath.of(path), value)).orElseThrow();
-    return this;
+    return withText(YamlEdits.set(policy.yaml(), PolicyPath.of(path), value));
   }
 
   public Author without(String path) {
-    policy = EditablePolicy.of(new YamlEdit.Remove(path).applyTo(policy.yaml())).orElseThrow();
+    return withText(new YamlEdit.Remove(path).applyTo(policy.yaml()));
+  }
+
+  Author withBlankReview(String name) {
+    return withText(ReviewCopy.blank(policy, name, "learning review", LocalDate.of(2026, 6, 1)).text());
+  }
+
+  Author withText(String text) {
+    policy = EditablePolicy.of(text).orElseThrow();
     return this;
   }
 
@@ -83,19 +90,22 @@ public final class Author {
    * Submits a form as it opened, with some fields changed. Each is written as {@code name: a|b}.
    */
   BuilderForm.Result submit(String path, String... fields) {
-    BuilderForm form = BuilderForm.at(policy, path).orElseThrow();
-    Map<String, List<String>> values = new HashMap<>(form.values().asMap());
+    FormValues typed = new FormValues();
     for (String field : fields) {
       String[] parts = field.split(": ", 2);
-      values.put(parts[0], List.of(parts[1].split("\\|", -1)));
+      typed.putAll(parts[0], List.of(parts[1].split("\\|", -1)));
     }
-    return form.submit(name -> values.getOrDefault(name, List.of()));
+    BuilderForm form = BuilderForm.at(policy, path, typed).orElseThrow();
+    FormValues opened = form.values();
+    return form.submit(name -> typed.asMap().getOrDefault(name, opened.all(name)));
   }
 
-  public void save(String path, String... fields) {
+  /** Saves a form, and returns the id of what it added or changed. */
+  public String save(String path, String... fields) {
     BuilderForm.Result result = submit(path, fields);
     assertThat(result.errors()).isEmpty();
-    policy = EditablePolicy.of(result.text()).orElseThrow();
+    withText(result.text());
+    return PolicyPath.of(result.path()).key();
   }
 
   List<String> errors(String path, String... fields) {

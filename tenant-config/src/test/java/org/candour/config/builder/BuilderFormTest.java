@@ -80,20 +80,13 @@ class BuilderFormTest {
   }
 
   @Test
-  void a_screening_outcome_of_no_further_action_must_not_go_on_to_the_decision() {
-    assertThat(
-            author.errors(
-                STEPS,
-                "name: Triage",
-                "kind: decision",
-                MANAGER,
-                "before: agency-facts",
-                "new-option.1.name: Proceed",
-                "new-option.2.name: Stop",
-                "new-option.2.category: no-further-action"))
+  void a_statutory_step_follows_every_outcome_of_a_new_decision() {
+    author.save(STEPS, "type: DECISION", "name: Triage", MANAGER, "before: decision");
+    String outcomes = STEPS + ".triage.options";
+    assertThat(author.errors(outcomes, "option.stop.next: end"))
         .singleElement()
         .asString()
-        .contains("after “Stop”. Select “The review ends”");
+        .contains("“Record the decision” is needed after every outcome");
   }
 
   @Test
@@ -117,16 +110,10 @@ class BuilderFormTest {
 
   @Test
   void a_new_decision_has_branches_needs_reasons_and_can_wait_for_an_approval() {
-    author.save(
-        STEPS,
-        "name: Triage",
-        "kind: decision",
-        MANAGER,
-        "new-option.1.name: Proceed",
-        "new-option.2.name: Stop",
-        "new-option.2.effect: closes");
-    author.save(STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop");
-    author.save(STEPS, "name: Carry on", MANAGER, "after: triage=proceed");
+    author.save(STEPS, "type: DECISION", "name: Triage", MANAGER);
+    author.with(STEPS + ".triage.options.stop", Map.of("name", "Stop", "closes", "yes"));
+    author.save(STEPS, "type: NOTIFY", "follows: triage=stop");
+    author.save(STEPS, "name: Carry on", "follows: triage=go-ahead");
     assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
         .isTrue();
     assertThat(
@@ -143,11 +130,7 @@ class BuilderFormTest {
     author.save(
         STEPS,
         "name: Approve",
-        "kind: endorsement",
-        "who: independent-scrutineer",
-        "after: triage",
-        "on: triage",
-        "silence: waits");
+"type: APPROVAL", "who: independent-scrutineer", "follows: triage");
 
     ReviewType review = author.review();
     assertThat(review.precedes("approve", "carry-on")).isTrue();
@@ -237,6 +220,26 @@ class BuilderFormTest {
         .singleElement()
         .asString()
         .startsWith("who: Select");
+  }
+
+  @Test
+  void only_a_group_decides_without_a_meeting_and_only_a_return_has_a_request() {
+    author.save(STEPS + ".decision", "without-meeting: yes");
+    assertThat(author.review().step("decision").orElseThrow().withoutMeeting()).isTrue();
+    assertThat(author.errors(STEPS + ".decision", MANAGER, "deadline: within", "within: 2", "within-of: the request"))
+        .satisfiesExactlyInAnyOrder(
+            error -> assertThat(error).contains("panel or group"),
+            error -> assertThat(error).contains("has a request"));
+  }
+
+  @Test
+  void a_new_step_holds_up_a_sign_off_but_no_other_statutory_step() {
+    author.save(STEPS, "name: Check", "follows: draft-report", "precedes: report-sign-off");
+    author.save(STEPS, "name: Log", "precedes: panel-notified");
+
+    assertThat(author.review().precedes("check", "report-sign-off")).isTrue();
+    assertThat(author.review().from("log")).containsExactly("log");
+    assertThat(author.value(STEPS + ".check.stage")).isEqualTo("Review");
   }
 
   @Test
@@ -384,29 +387,29 @@ class BuilderFormTest {
   @Test
   void a_new_option_that_ends_the_review_cannot_be_chosen_when_one_is_required() {
     Author adults = new Author("templates/children-and-adults");
-    String decision = "reviews.adult-review.steps.decision";
+    String decision = "reviews.adult-review.steps.decision.options";
 
     adults.save(
         decision,
         "new-option.1.name: Single agency",
-        "new-option.1.effect: closes",
-        "new-option.1.category: other-action");
+        "new-option.1.next: end", "new-option.1.end: other-action");
 
-    assertThat(adults.value(decision + ".options.single-agency.when"))
+    assertThat(adults.value(decision + ".single-agency.when"))
         .contains("care-needs")
-        .isEqualTo(adults.value(decision + ".options.none.when"));
+        .isEqualTo(adults.value(decision + ".none.when"));
   }
 
   @Test
   void a_new_outcome_says_what_kind_it_is_and_is_compared_as_that_whatever_its_name() {
-    String decision = STEPS + ".decision";
+    String decision = STEPS + ".decision.options";
+    String next = "new-option.1.next: go-on";
     String name = "new-option.1.name: Adolygiad, not a domestic one";
 
-    assertThat(author.errors(decision, name))
+    assertThat(author.errors(decision, name, next))
         .singleElement()
         .asString()
-        .startsWith("new-option.1.category");
-    author.save(decision, name, "new-option.1.category: statutory-review=adult review");
+        .startsWith("new-option.1.go-on");
+    author.save(decision, name, next, "new-option.1.go-on: statutory-review=adult review");
 
     assertThat(ReviewCategories.of(author.review()))
         .containsExactlyInAnyOrder("rapid review", "adult review");

@@ -14,7 +14,7 @@ import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
-import org.candour.config.review.StatutorySteps;
+import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PathwayLayout;
@@ -25,10 +25,11 @@ final class RandomEditor {
   /** What an author sets out to do. */
   enum Kind {
     DECISION,
-    DUTY,
+    TASK,
     APPROVAL,
     DEADLINE,
-    RETURN,
+    ASK_AGENCIES,
+    ANY_TYPE,
     MOVE,
     REMOVE
   }
@@ -69,16 +70,19 @@ final class RandomEditor {
           ? saved(kind, step, removal.text())
           : Optional.empty();
     }
+    boolean adding = kind != Kind.DEADLINE && kind != Kind.MOVE;
+    if (adding) {
+      choose(kind);
+    }
     BuilderForm form =
-        BuilderForm.at(policy, kind == Kind.DEADLINE || kind == Kind.MOVE ? at : steps)
-            .orElseThrow();
+        BuilderForm.at(policy, adding ? steps : at, field -> typed.getOrDefault(field, List.of())).orElseThrow();
     Map<String, FormField> fields = new HashMap<>();
     form.inputs(form.values())
         .forEach(group -> group.inputs().forEach(field -> fields.put(field.name(), field)));
     switch (kind) {
       case DEADLINE -> deadline(fields, name);
       case MOVE -> fill(fields.get(PathwayStepForm.AFTER), name);
-      default -> add(kind, name, fields);
+      default -> add(name, fields, form.values());
     }
     FormValues defaults = form.values();
     BuilderForm.Result result =
@@ -94,28 +98,25 @@ final class RandomEditor {
         .map(result -> new Edit(kind, step, typed, result));
   }
 
-  private void add(Kind kind, String name, Map<String, FormField> fields) {
+  private void choose(Kind kind) {
     PathwayLayout.Position plus = any(positions(PathwayLayout.of(review).main()).toList());
-    Framework framework = policy.framework().orElseThrow();
-    StatutorySteps statutory = new StatutorySteps(framework);
-    // The page leaves statutory steps for the author to tick.
-    boolean ticksStatutory = random.nextBoolean();
-    typed.put(PathwayStepForm.AFTER, PathwayGraph.linkCodes(plus.after()));
+    typed.put(StepPlace.FOLLOWS, PathwayGraph.linkCodes(plus.after()));
+    typed.put(StepPlace.PRECEDES, plus.before());
+    StepType type = kind == Kind.ANY_TYPE ? any(List.of(StepType.values())) : StepType.valueOf(kind.name());
+    type(StepPlace.TYPE, type.name());
+  }
+
+  private void add(String name, Map<String, FormField> fields, FormValues opened) {
+    // The form leaves statutory steps for the author to tick.
     typed.put(
         PathwayStepForm.BEFORE,
-        plus.before().stream()
-            .filter(step -> ticksStatutory || !statutory.dependOn(review, step))
-            .toList());
+        random.nextBoolean() ? typed.get(StepPlace.PRECEDES) : opened.all(PathwayStepForm.BEFORE));
     type("name", name);
-    type("who", kind == Kind.RETURN ? "each involved agency" : businessUnit());
-    if (kind == Kind.DECISION) {
-      type("kind", "decision");
-      type("new-option.1.name", "Go");
-      type("new-option.2.name", "Stop");
-      type("new-option.2.effect", any(List.of("", "closes")));
-    } else if (kind == Kind.APPROVAL) {
-      type("kind", "endorsement");
-      fill(fields.get("on"), name);
+    if (opened.text("who").isEmpty()) {
+      type("who", businessUnit());
+    }
+    if (fields.containsKey("on")) {
+      type("on", opened.text("on"));
     }
     if (random.nextBoolean()) {
       deadline(fields, name);
@@ -128,10 +129,13 @@ final class RandomEditor {
     }
     FormField choice = fields.get("deadline");
     FormField.Branch branch =
-        any(choice.branches().stream().filter(other -> !other.fields().isEmpty()).toList());
+        any(choice.branches().stream().filter(other -> !other.fields().isEmpty() || other.key().equals("within")).toList());
     type(choice.name(), branch.key());
     type(NewSourceDocument.NAME, "Source of " + name);
     branch.fields().forEach(field -> fill(field, name));
+    if (branch.fields().isEmpty()) {
+      Stream.of("within", "within-of").forEach(field -> fill(fields.get(field), name));
+    }
   }
 
   private void fill(FormField field, String name) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UntouchedFormTest {
   private static final Pattern HAS_FORM =
       Pattern.compile(
-          "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*(referral|(steps|duties)\\.[^.]+)\\.asks");
+          "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*(referral|(steps|duties)\\.[^.]+)\\.(asks|options)");
 
   static Stream<String> policies() {
     return Author.policies()

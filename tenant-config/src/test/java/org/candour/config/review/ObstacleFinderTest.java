@@ -20,15 +20,8 @@ class ObstacleFinderTest {
   private final String template = author.policy().yaml();
 
   private String withTriage(String order) {
-    author.save(
-        STEPS,
-        "name: Triage",
-        "kind: decision",
-        MANAGER,
-        order,
-        "new-option.1.name: Met",
-        "new-option.2.name: Not met",
-        "new-option.2.effect: closes");
+    author.save(STEPS, "type: DECISION", "name: Triage", MANAGER, order);
+    author.with(STEPS + ".triage.options.stop", Map.of("name", "Not met", "closes", "yes"));
     return author.policy().yaml();
   }
 

@@ -13,7 +13,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.candour.config.builder.OutcomesForm;
+import org.candour.config.builder.StepPlace;
+import org.candour.config.pathway.StepType;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.FormValues;
 import org.candour.config.builder.PathwayStepForm;
@@ -60,24 +62,32 @@ public class BuilderController extends AbstractController {
   @GET
   public Response form(@Context UriInfo here) {
     OpenDraft draft = drafts.open(caller());
-    Optional<BuilderForm> form = newestForm(draft);
+    FormData query = new FormData(here.getQueryParameters());
+    Optional<BuilderForm> form = newestForm(draft, query);
     if (form.isEmpty()) { // It was removed, or its addition was undone.
       return PageResponses.redirectTo(draft.pathwayUrl(path()));
     }
-    FormData query = new FormData(here.getQueryParameters());
+    if (PolicyPath.of(path()).isStepList()) {
+      StepPlace place = StepPlace.chosen(draft.read().text().orElseThrow(), PolicyPath.of(path()), query::all);
+      if (StepType.named(query.text(StepPlace.TYPE)).filter(type -> place.whyNot(type).isEmpty()).isEmpty()) {
+        return askForType(draft, place, query);
+      }
+    }
     FormData values = FormData.empty();
     values
         .fields()
         .putAll(draft.withDefaultSource(form.get().values().asMap(), LondonTime.dayOf(now())));
-    if (!query.all(PathwayPageFactory.FOLLOWS).isEmpty()) {
-      values = values.with(PathwayStepForm.AFTER, query.all(PathwayPageFactory.FOLLOWS));
+    for (String name : List.of(StepPlace.TYPE, StepPlace.FOLLOWS, StepPlace.PRECEDES, OpenDraft.BACK, "saved")) {
+      values = values.with(name, query.all(name));
     }
-    return flow(draft, form.get(), draft.newestRevision())
-        .show(
-            values
-                .with(PathwayStepForm.BEFORE, query.all(PathwayPageFactory.PRECEDES))
-                .with(OpenDraft.BACK, query.text(OpenDraft.BACK))
-                .with("saved", query.text("saved")));
+    return flow(draft, form.get(), draft.newestRevision()).show(values);
+  }
+
+  private Response askForType(OpenDraft draft, StepPlace place, FormData query) {
+    FormFlow flow = FormFlow.of(form -> BuilderPageFactory.typePage(draft, path(), place, query));
+    return query.text("chosen").isEmpty()
+        ? flow.show(query)
+        : flow.reject(query, List.of(PolicyFieldView.error(StepPlace.TYPE, "Select the type of step")));
   }
 
   @POST
@@ -86,7 +96,7 @@ public class BuilderController extends AbstractController {
     OpenDraft draft = drafts.openForWrite(caller());
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
-    BuilderForm form = BuilderForm.at(policy, path()).orElseThrow(NotFoundException::new);
+    BuilderForm form = BuilderForm.at(policy, path(), formData::all).orElseThrow(NotFoundException::new);
     FormFlow flow = flow(draft, form, seen);
     if (!formData.text(BuilderForm.MORE).isEmpty()) {
       return flow.show(formData);
@@ -95,7 +105,7 @@ public class BuilderController extends AbstractController {
     if (!result.errors().isEmpty()) {
       return flow.reject(formData, PolicyFieldView.errors(result.errors()));
     }
-    String next = nextUrl(draft, formData, result.path());
+    String next = nextUrl(draft, form, formData, result.path());
     if (result.text().equals(policy.yaml())) {
       return PageResponses.redirectTo(next);
     }
@@ -105,30 +115,19 @@ public class BuilderController extends AbstractController {
         .save(result.text(), revision -> OpenDraft.withSaved(next, revision));
   }
 
-  private Optional<BuilderForm> newestForm(OpenDraft draft) {
-    return draft.read().text().flatMap(policy -> BuilderForm.at(policy, path()));
+  private Optional<BuilderForm> newestForm(OpenDraft draft, FormData data) {
+    return draft.read().text().flatMap(policy -> BuilderForm.at(policy, path(), data::all));
   }
 
-  private String nextUrl(OpenDraft draft, FormData formData, String changed) {
+  private String nextUrl(OpenDraft draft, BuilderForm form, FormData formData, String changed) {
     boolean moved =
         !(formData.text(BuilderForm.MOVE_UP) + formData.text(BuilderForm.MOVE_DOWN)).isEmpty();
-    return switch (moved ? "stay" : formData.text(THEN)) {
-      case "stay" -> draft.builderUrl(path());
-      case "questions" -> draft.builderUrl(changed + ".asks");
-      case "step" -> nextStepUrl(draft, formData, PolicyPath.of(changed).key());
-      default -> BuilderPageFactory.returnUrl(draft, formData, path());
-    };
-  }
-
-  private String nextStepUrl(OpenDraft draft, FormData formData, String added) {
-    return draft.builderUrl(path())
-        + "?"
-        + PathwayPageFactory.FOLLOWS
-        + "="
-        + Urls.encode(added)
-        + formData.all(PathwayStepForm.BEFORE).stream()
-            .map(step -> "&" + PathwayPageFactory.PRECEDES + "=" + Urls.encode(step))
-            .collect(Collectors.joining());
+    if (moved || formData.is(THEN, "stay") || form instanceof OutcomesForm) {
+      return draft.builderUrl(path());
+    }
+    return formData.is(StepPlace.TYPE, StepType.DECISION.name())
+        ? draft.builderUrl(changed + ".options")
+        : BuilderPageFactory.returnUrl(draft, formData, path());
   }
 
   /**
@@ -138,7 +137,7 @@ public class BuilderController extends AbstractController {
   private Response showOnNewestRevision(
       BuilderForm opened, FormData formData, List<FieldError> errors) {
     OpenDraft now = drafts.open(caller());
-    Optional<BuilderForm> newest = newestForm(now);
+    Optional<BuilderForm> newest = newestForm(now, formData);
     if (newest.isEmpty()) {
       return flow(now, opened, DraftSaver.baseRevision(now, formData)).conflict(formData, errors);
     }

@@ -1,7 +1,11 @@
 package org.candour.web.policy.builder;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.candour.config.builder.BuilderForm;
 import org.candour.web.common.Link;
+import org.candour.web.common.form.FormData;
+import org.candour.web.policy.diagram.Diagram;
 import org.candour.web.common.form.Question;
 import org.candour.web.policy.parts.PolicyFieldView;
 
@@ -10,6 +14,9 @@ import org.candour.web.policy.parts.PolicyFieldView;
  *
  * @param returnTo the page to show after saving; empty for the usual one
  * @param summary the current settings, each with a link that changes it
+ * @param place the type and place of a new step
+ * @param save the text of the main button
+ * @param diagram the branches of the decision, if this is its outcomes page
  * @param buttons the other ways to save, with the value of each as its URL
  * @param preview the questions as users will see them, if this is the question builder
  */
@@ -21,6 +28,10 @@ public record BuilderPage(
     String cancel,
     List<SummaryRow> summary,
     List<GroupView> groups,
+    List<FormData.HiddenField> place,
+    List<BuilderForm.Effect> effects,
+    String save,
+    List<Diagram> diagram,
     List<Link> buttons,
     List<Link> links,
     List<Question> preview) {
@@ -40,7 +51,20 @@ public record BuilderPage(
       List<RowView> rows,
       String addAnother,
       List<PolicyFieldView> fields,
-      String recommended) {}
+      String recommended,
+      boolean folded) {
+
+    /** Returns the ids of its controls, so that a folded group opens if one has an error. */
+    public List<String> ids() {
+      return fields.stream().flatMap(GroupView::idsOf).toList();
+    }
+
+    private static Stream<String> idsOf(PolicyFieldView field) {
+      return Stream.concat(
+          Stream.of(field.id()),
+          field.branches().stream().flatMap(branch -> branch.fields().stream()).flatMap(GroupView::idsOf));
+    }
+  }
 
   /**
    * An entry of a list.
@@ -49,5 +73,5 @@ public record BuilderPage(
    * @param settings the URL of its other settings; may be empty
    */
   public record RowView(
-      String title, List<PolicyFieldView> fields, String up, String down, String settings) {}
+      String title, List<PolicyFieldView> fields, String up, String down, String settings, String note) {}
 }

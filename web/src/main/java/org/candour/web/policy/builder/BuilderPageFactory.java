@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.InputGroup;
 import org.candour.config.builder.NamesForm;
+import org.candour.config.builder.OutcomesForm;
 import org.candour.config.builder.PathwayStepForm;
+import org.candour.config.builder.StepPlace;
+import org.candour.web.policy.diagram.Diagram;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -62,17 +65,26 @@ final class BuilderPageFactory {
     return draft.returnUrl(formData).orElse(usual);
   }
 
-  private Page frame() {
+  static FormPage typePage(OpenDraft draft, String path, StepPlace place, FormData query) {
+    return new FormPage(
+        "policy/builder/types.vm",
+        frame(draft, path, "What type of step is it?"),
+        StepTypePage.of(place, draft.builderUrl(path), draft.pathwayUrl(path), query));
+  }
+
+  private static Page frame(OpenDraft draft, String path, String title) {
+    Optional<ReviewType> review =
+        draft.read().lenientFramework().flatMap(read -> EditorHeader.reviewAt(read, path));
     Link[] trail =
         Stream.concat(
                 Stream.of(Link.to("Change your policy", draft.chaptersUrl())),
                 review.map(type -> Link.to(type.name(), draft.pathwayUrl(path))).stream())
             .toArray(Link[]::new);
-    return draft.page(form.title(), trail);
+    return draft.page(title, trail);
   }
 
   FormPage page(int seen) {
-    return new FormPage("policy/builder/form.vm", frame(), view(seen));
+    return new FormPage("policy/builder/form.vm", frame(draft, path, form.title()), view(seen));
   }
 
   private BuilderPage view(int seen) {
@@ -86,16 +98,36 @@ final class BuilderPageFactory {
             criteria ? review.map(ReviewType::name).orElse(form.title()) : form.title(),
             criteria ? EditorHeader.tabs(draft, review) : List.of(),
             url(),
-            formData.text("saved")),
+            formData.text("saved")).under(form.caption()),
         url(),
         draft.revisionToken(seen),
         draft.returnUrl(formData).map(draft::returnValue).orElse(""),
         criteria ? draft.pathwayUrl(path) : cancelUrl(),
         summary.map(SettingsSummary::rows).orElse(List.of()),
         form.inputs(formData::all).stream().map(group -> group(group, views)).toList(),
+        StepTypePage.carried(formData, StepPlace.TYPE, StepPlace.FOLLOWS, StepPlace.PRECEDES),
+        form.effects(),
+        saveLabel(),
+        diagram(),
         buttons(),
         links(),
         summary.map(SettingsSummary::preview).orElse(List.of()));
+  }
+
+  private String saveLabel() {
+    if (addsStep()) {
+      return "Add this step";
+    }
+    return form instanceof OutcomesForm ? "Save the outcomes" : "Save";
+  }
+
+  private List<Diagram> diagram() {
+    return form instanceof OutcomesForm outcomes
+        ? review.stream()
+            .map(type -> new PathwayPageFactory(draft, framework.orElseThrow(), type).diagrams())
+            .flatMap(diagrams -> diagrams.decision(outcomes.decision()).stream())
+            .toList()
+        : List.of();
   }
 
   private String cancelUrl() {
@@ -124,7 +156,8 @@ final class BuilderPageFactory {
               position >= 0 && position < movable.size() - 1 ? row.moveKey() : "",
               row.settingsPath().isEmpty()
                   ? ""
-                  : draft.returningTo(url(), draft.sectionUrl(row.settingsPath(), ""))));
+                  : draft.returningTo(url(), draft.sectionUrl(row.settingsPath(), "")),
+ row.note()));
     }
     return new GroupView(
         group.id(),
@@ -133,7 +166,8 @@ final class BuilderPageFactory {
         rows,
         group.addAnother(),
         views.of(group.inputs()),
-        group.id().equals("quorum") ? recommendedQuorum() : "");
+        group.id().equals("quorum") ? recommendedQuorum() : "",
+ group.folded());
   }
 
   private String recommendedQuorum() {
@@ -150,11 +184,6 @@ final class BuilderPageFactory {
   }
 
   private List<Link> buttons() {
-    if (addsStep()) {
-      return List.of(
-          Link.to("Save and add the next step", "step"),
-          Link.to("Save and add questions", "questions"));
-    }
     return path.endsWith(".asks")
         ? List.of(Link.to("Save and preview this form", "stay"))
         : List.of();

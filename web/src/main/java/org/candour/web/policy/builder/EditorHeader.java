@@ -85,6 +85,11 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
             .toList());
   }
 
+  /** Returns the header with a caption that says where the page's item is, if there is one. */
+  EditorHeader under(String place) {
+    return place.isEmpty() ? this : new EditorHeader(place, title, tabs, saved);
+  }
+
   /** Returns the revisions that can be undone, oldest first. */
   static Stream<RevisionRow> changes(OpenDraft draft) {
     return draft.draft().revisions().stream()

@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.RevisionRow;
+import org.candour.config.builder.StepPlace;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
@@ -36,11 +37,6 @@ import org.candour.web.policy.parts.OpenDraft;
 
 /** Builds the pathway editor for one review type of a draft. */
 record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType review) {
-  /** The query parameters that say where a new step goes. */
-  static final String FOLLOWS = "follows";
-
-  static final String PRECEDES = "precedes";
-
   private static final int SHOWN_CHANGES = 3;
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
@@ -83,7 +79,6 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
                   .map(this::point)
                   .forEach(points::add);
             });
-    StatutorySteps statutory = new StatutorySteps(framework);
     return new PathwayPage(
         EditorHeader.of(
             draft,
@@ -92,14 +87,7 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
             url,
             saved,
             changesIn),
-        new DiagramFactory(
-                framework,
-                review,
-                base,
-                this::changed,
-                this::pageOf,
-                position -> insertUrl(position, statutory))
-            .diagram(),
+        diagrams().diagram(),
         changes.stream()
             .limit(SHOWN_CHANGES)
             .map(row -> EditorHeader.Revision.of(draft, row, changesIn.apply(row.revision()), url))
@@ -112,6 +100,11 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
         links(url),
         draft.url(),
         Urls.of("p", draft.caller().user().partnership().value(), "sandbox"));
+  }
+
+  DiagramFactory diagrams() {
+    Framework base = draft.base().lenientFramework().orElse(framework);
+    return new DiagramFactory(framework, review, base, this::changed, this::pageOf, this::insertUrl);
   }
 
   private PathwayPage.Point point(Departure departure) {
@@ -138,17 +131,13 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     return draft.builderUrl(at.equals(path() + ".referral") ? at + ".asks" : at);
   }
 
-  /**
-   * The steps below a new one wait for it by default, unless that would hold up a statutory step.
-   */
-  private String insertUrl(PathwayLayout.Position position, StatutorySteps statutory) {
+  private String insertUrl(PathwayLayout.Position position) {
     String query =
         Stream.concat(
                 PathwayGraph.linkCodes(position.after()).stream()
-                    .map(link -> FOLLOWS + "=" + Urls.encode(link)),
+                    .map(link -> StepPlace.FOLLOWS + "=" + Urls.encode(link)),
                 position.before().stream()
-                    .filter(step -> !statutory.dependOn(review, step))
-                    .map(step -> PRECEDES + "=" + Urls.encode(step)))
+                    .map(step -> StepPlace.PRECEDES + "=" + Urls.encode(step)))
             .collect(Collectors.joining("&"));
     return draft.builderUrl(PathwayGraph.stepsPath(review)) + (query.isEmpty() ? "" : "?" + query);
   }

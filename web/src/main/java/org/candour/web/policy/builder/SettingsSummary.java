@@ -11,6 +11,7 @@ import org.candour.config.tree.PolicyPath;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -110,7 +111,13 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
   private List<SummaryRow> step(Step step) {
     StepSummary summary = new StepSummary(framework, review, step);
     List<SummaryRow> rows = new ArrayList<>();
-    rows.add(new SummaryRow("Who", summary.owner(), "#group-about"));
+    if (step instanceof Step.Decision decision) {
+      rows.add(
+          new SummaryRow(
+              "Outcomes",
+              String.join("; ", decision.options().stream().map(DecisionOption::label).toList()),
+              draft.builderUrl(path + ".options")));
+    }
     if (step.owner() instanceof Owner.OfBody panel && !summary.quorum().isEmpty()) {
       rows.add(
           new SummaryRow(
@@ -119,16 +126,10 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
               draft.returningTo(draft.builderUrl(path), draft.builderUrl("bodies." + panel.body()))
                   + "#group-quorum"));
     }
-    rows.add(new SummaryRow("Starts after", summary.after(), "#group-order"));
     rows.add(
         new SummaryRow(
             "Applies to", sentences(path + ".when", "Every case"), form(path + ".when")));
     List<String> limits = step.limits().stream().map(summary::limit).toList();
-    rows.add(
-        new SummaryRow(
-            "Deadline",
-            limits.stream().findFirst().orElse(StepSummary.NOT_SET),
-            "#group-deadline"));
     if (!limits.isEmpty()) {
       rows.add(
           new SummaryRow(
@@ -141,19 +142,6 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
             "Form",
             step.askedQuestions().isEmpty() ? "No questions" : summary.form(),
             draft.builderUrl(path + ".asks")));
-    if (!StepGraph.outcomes(step).isEmpty()) {
-      String outcomesKey = step instanceof Step.Endorsement ? ".outcomes" : ".answers";
-      rows.add(
-          new SummaryRow(
-              "Outcomes",
-              String.join("; ", StepGraph.outcomes(step).stream().map(Option::label).toList()),
-              step instanceof Step.Decision ? "#group-options" : form(path + outcomesKey)));
-    }
-    rows.add(
-        new SummaryRow(
-            "Source",
-            step.rule().text() + " (" + step.rule().cites().displayText() + ")",
-            form(path + ".says")));
     return rows;
   }
 }

@@ -11,6 +11,7 @@ import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.pathway.StepType;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
@@ -29,10 +30,6 @@ record CardFactory(
     Predicate<String> changed,
     UnaryOperator<String> urlOfPath,
     Map<String, UnreachableSteps.Finding> unreachable) {
-
-  static String htmlId(String step) {
-    return "step-" + step;
-  }
 
   private Optional<ReviewType> baseReview() {
     return base.pathway(review.id());
@@ -53,6 +50,7 @@ record CardFactory(
     if (review.isOfCase()) {
       return new Card(
           "referral-card",
+"",
           "First referral of the case",
           "",
           "",
@@ -66,6 +64,7 @@ record CardFactory(
     String style = markChange(baseReview().isEmpty(), changed.test(path), tags);
     return new Card(
         "referral-card",
+"",
         review.isMatter() ? "Opening form" : "Referral",
         urlOfPath.apply(path),
         style,
@@ -94,7 +93,7 @@ record CardFactory(
     Optional<StepSummary> old =
         baseReview()
             .flatMap(
-                type -> type.step(step.id()).map(before -> new StepSummary(base, type, before)));
+                was -> was.step(step.id()).map(before -> new StepSummary(base, was, before)));
     boolean showsOrder =
         statesOrder
             || (changed.test(path)
@@ -106,9 +105,7 @@ record CardFactory(
         || step.limits().stream().anyMatch(limit -> limit.rule().national())) {
       tags.add(new Tag("National rule", "grey"));
     }
-    if (!(step instanceof Step.Obligation)) {
-      tags.add(new Tag(step instanceof Step.Decision ? "Decision" : "Approval", "blue"));
-    }
+    StepType type = StepType.of(step);
     String style =
         markChange(
             old.isEmpty(),
@@ -120,14 +117,15 @@ record CardFactory(
             tags.add(new Tag(found.never() ? "Cannot be reached" : "Sometimes dropped", "red")));
     if (finding.isPresent()) {
       style = "unreachable";
-    } else if (style.isEmpty() && step instanceof Step.Decision) {
+    } else if (style.isEmpty() && type == StepType.DECISION) {
       style = "decision";
     }
     return new Card(
-        htmlId(step.id()),
+        "step-" + step.id(),
+ type.label(),
         summary.name(),
         urlOfPath.apply(path),
-        style.isEmpty() && step instanceof Step.Decision ? "decision" : style,
+        style,
         tags,
         facts,
         notes(summary, forked),

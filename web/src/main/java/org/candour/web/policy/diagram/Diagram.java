@@ -16,8 +16,10 @@ public record Diagram(LaneView lane, List<Card> whenNeeded, List<String> removed
    * A sequence of rows.
    *
    * @param end the link that adds a step at the end; its URL is empty if there is none
+   * @param ending what happens after the last row; empty if its branches say
+   * @param back whether it ends by going back
    */
-  public record LaneView(List<RowView> rows, Link end) {}
+  public record LaneView(List<RowView> rows, Link end, String ending, boolean back) {}
 
   /**
    * Either parallel steps or the branches of a decision.
@@ -29,22 +31,19 @@ public record Diagram(LaneView lane, List<Card> whenNeeded, List<String> removed
   public record RowView(
       Link insert, List<Card> cards, String caption, List<BranchView> branches, boolean columns) {}
 
-  /**
-   * One outcome and what follows it.
-   *
-   * @param effect how it ends the review or loops back; may be empty
-   * @param loopsTo the HTML id of the card that it goes back to; may be empty
-   */
-  public record BranchView(String label, String effect, String loopsTo, LaneView lane) {}
+  /** One outcome and what follows it. */
+  public record BranchView(String label, LaneView lane) {}
 
   /**
    * A step or the referral.
    *
+   * @param type the type of step; empty for the referral
    * @param style the CSS modifier; may be empty
    * @param warning why it cannot be reached, or a setting has no effect; may be empty
    */
   public record Card(
       String id,
+      String type,
       String name,
       String href,
       String style,

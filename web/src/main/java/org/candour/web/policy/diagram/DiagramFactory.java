@@ -1,7 +1,12 @@
 package org.candour.web.policy.diagram;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.pathway.StepType;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,7 +36,8 @@ import org.candour.web.policy.diagram.Diagram.RowView;
 /** Builds the diagram of one review type. */
 public final class DiagramFactory {
   private static final Link NO_LINK = Link.to("", "");
-  private static final int MAX_COLUMNS = 3;
+  private static final int MAX_COLUMNS = 4;
+  private static final String ENDS = "This review ends";
 
   private final Framework framework;
   private final ReviewType review;
@@ -70,27 +76,65 @@ public final class DiagramFactory {
 
   public Diagram diagram() {
     PathwayLayout layout = PathwayLayout.of(review);
-    LaneView steps = lane(layout.main(), "the referral");
+    LaneView steps = lane(layout.main(), "the referral", review.isOfCase() ? "" : ENDS);
     List<RowView> rows = new ArrayList<>(steps.rows());
-    rows.add(0, new RowView(NO_LINK, List.of(cards.referral()), "", List.of(), false));
+    rows.add(0, row(NO_LINK, List.of(cards.referral())));
     return new Diagram(
-        new LaneView(rows, steps.end()),
+        new LaneView(rows, steps.end(), steps.ending(), false),
         layout.whenNeeded().stream().map(step -> cards.step(step, false, false)).toList(),
         cards.removedSteps());
   }
 
-  private LaneView lane(Lane lane, String start) {
-    Set<String> forked =
-        lane.rows().stream()
-            .flatMap(row -> row instanceof Fork fork ? Stream.of(fork.step().id()) : Stream.empty())
-            .collect(Collectors.toSet());
+  /** Draws one decision and its branches; empty if it is nested too deeply to have any. */
+  public Optional<Diagram> decision(String id) {
+    return forks(PathwayLayout.of(review).main())
+        .filter(fork -> fork.step().id().equals(id))
+        .findFirst()
+        .map(fork -> List.of(row(NO_LINK, List.of(cards.step(fork.step(), false, true))), fork(fork, true)))
+        .map(rows -> new Diagram(new LaneView(rows, NO_LINK, "", false), List.of(), List.of()));
+  }
+
+  private static Stream<Fork> forks(Lane lane) {
+    return lane.rows().stream()
+        .flatMap(row -> row instanceof Fork fork ? Stream.of(fork) : Stream.empty())
+        .flatMap(
+            fork ->
+                Stream.concat(
+                    Stream.of(fork), fork.branches().stream().flatMap(branch -> forks(branch.lane()))));
+  }
+
+  private static RowView row(Link insert, List<Diagram.Card> parallel) {
+    return new RowView(insert, parallel, "", List.of(), false);
+  }
+
+  /** A sign-off has one way on, so the steps after one at the end of a lane continue that lane. */
+  private static Lane straightened(Lane lane) {
+    List<Row> rows = lane.rows();
+    int last = rows.size() - 1;
+    if (last > 0
+        && rows.get(last) instanceof Fork fork
+        && StepType.of(fork.step()) == StepType.SIGN_OFF
+        && rows.get(last - 1) instanceof Tier tier
+        && tier.steps().equals(List.of(fork.step()))) {
+      List<Branch> onward = fork.branches().stream().filter(branch -> !branch.goesBack()).toList();
+      if (onward.size() == 1 && fork.branches().stream().allMatch(branch -> !branch.goesBack() || branch.lane().rows().isEmpty())) {
+        Lane rest = straightened(onward.get(0).lane());
+        return new Lane(Stream.concat(rows.stream().limit(last), rest.rows().stream()).toList(), rest.end());
+      }
+    }
+    return lane;
+  }
+
+  private LaneView lane(Lane drawn, String start, String ending) {
+    Lane lane = straightened(drawn);
+    Set<String> forked = forks(lane).map(fork -> fork.step().id()).collect(Collectors.toSet());
     List<RowView> rows = new ArrayList<>();
     String above = start;
     List<Step> directlyAbove = List.of();
     for (Row row : lane.rows()) {
       if (row instanceof Tier tier) {
         rows.add(
-            new RowView(
+            row(
                 insert(tier.above(), above),
                 tier.steps().stream()
                     .map(
@@ -99,10 +143,7 @@ public final class DiagramFactory {
                                 step,
                                 tier.stated().contains(step.id()),
                                 forked.contains(step.id())))
-                    .toList(),
-                "",
-                List.of(),
-                false));
+                    .toList()));
         above = Sentence.and(tier.steps().stream().map(this::quoted).toList());
         directlyAbove = tier.steps();
       } else {
@@ -111,47 +152,73 @@ public final class DiagramFactory {
         directlyAbove = List.of();
       }
     }
-    return new LaneView(rows, insert(lane.end(), above));
+    boolean endsInBranches = !rows.isEmpty() && directlyAbove.isEmpty();
+    return new LaneView(rows, insert(lane.end(), above), endsInBranches ? "" : ending, false);
   }
 
   private RowView fork(Fork fork, boolean directlyBelow) {
     boolean columns =
         fork.branches().size() <= MAX_COLUMNS
             && fork.branches().stream()
-                .flatMap(branch -> branch.lane().rows().stream())
+                .flatMap(branch -> straightened(branch.lane()).rows().stream())
                 .allMatch(row -> row instanceof Tier tier && tier.steps().size() == 1);
+    // Only a row of columns keeps its outcomes in view, so only there can they keep their order.
+    List<Option> outcomes = StepGraph.outcomes(fork.step());
     return new RowView(
         NO_LINK,
         List.of(),
         directlyBelow ? "" : "Depending on " + quoted(fork.step()),
-        fork.branches().stream().map(branch -> branch(fork.step(), branch)).toList(),
+        fork.branches().stream()
+            .sorted(Comparator.comparingInt(branch -> columns ? outcomes.indexOf(branch.outcomes().get(0)) : 0))
+            .map(branch -> branch(fork.step(), branch))
+            .toList(),
         columns);
   }
 
   private BranchView branch(Step gate, Branch branch) {
-    StepSummary summary = new StepSummary(framework, review, gate);
-    List<String> effects = new ArrayList<>();
-    for (Option outcome : branch.outcomes()) {
-      String effect = summary.effect(outcome.id());
-      if (!effect.isEmpty()) {
-        effects.add(
-            branch.outcomes().size() == 1
-                ? effect
-                : outcome.label() + ": " + Sentence.uncapitalise(effect));
-      }
-    }
     String label = Sentence.or(branch.outcomes().stream().map(Option::label).toList());
-    LaneView lane = lane(branch.lane(), "the outcome “" + label + "”");
+    Map<String, List<String>> endings = new LinkedHashMap<>();
+    for (Option outcome : branch.outcomes()) {
+      endings
+          .computeIfAbsent(ending(gate, outcome.id(), branch.lane()), text -> new ArrayList<>())
+          .add(outcome.label());
+    }
+    String ending =
+        endings.entrySet().stream()
+            .map(way -> (endings.size() == 1 ? "" : Sentence.or(way.getValue()) + ": ") + way.getKey())
+            .collect(Collectors.joining(". "));
+    LaneView lane = lane(branch.lane(), "the outcome “" + label + "”", ending);
     return new BranchView(
         label,
-        String.join(". ", effects),
-        branch.outcomes().stream()
-            .flatMap(outcome -> StepGraph.repeatedAfter(gate, outcome.id()).stream())
-            .filter(id -> review.step(id).isPresent())
-            .map(CardFactory::htmlId)
-            .findFirst()
-            .orElse(""),
-        branch.goesBack() ? new LaneView(lane.rows(), NO_LINK) : lane);
+        branch.goesBack()
+            ? new LaneView(lane.rows(), NO_LINK, ending, true)
+            : lane);
+  }
+
+  /** Says what happens once the steps in an outcome's lane are done. */
+  private String ending(Step gate, String outcome, Lane lane) {
+    String effect = new StepSummary(framework, review, gate).effect(outcome);
+    if (!effect.isEmpty()) {
+      return gate.effect(outcome).closes() ? ENDS : effect;
+    }
+    List<Step> own = lane.steps().toList();
+    List<Step> drawn = PathwayLayout.of(review).main().steps().toList();
+    int last = drawn.indexOf(own.isEmpty() ? gate : own.get(own.size() - 1));
+    Optional<String> opened =
+        own.stream()
+            .flatMap(step -> step.opens().flatMap(framework::pathway).stream())
+            .map(next -> "The case goes on as: " + next.name())
+            .findFirst();
+    return opened
+        .or(
+            () ->
+                drawn.stream()
+                    .skip(last + 1L)
+                    .filter(step -> !step.isReplaced() && review.precedes(gate.id(), step.id()))
+                    .filter(step -> StepGraph.follows(review, step, gate, outcome))
+                    .map(step -> "Goes on to " + quoted(step))
+                    .findFirst())
+        .orElse(ENDS);
   }
 
   private Link insert(Position position, String above) {

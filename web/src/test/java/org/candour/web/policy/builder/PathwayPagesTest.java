@@ -17,6 +17,9 @@ import org.candour.application.policy.DraftView;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.UploadContext;
 import org.candour.config.builder.BuilderForm;
+import org.candour.config.builder.StepPlace;
+import org.candour.config.tree.PolicyPath;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
@@ -126,6 +129,15 @@ class PathwayPagesTest {
           .forEach(step -> form(draft, PathwayGraph.stepsPath(review) + "." + step.id()));
     }
     ReviewType first = framework.caseTypes().get(0);
+    ReviewType deciding =
+        framework.caseTypes().stream().filter(type -> !ReviewOutcome.mainDecisions(type).isEmpty()).findFirst().orElseThrow();
+    form(draft, PolicyPath.ofStep(deciding, ReviewOutcome.mainDecisions(deciding).get(0).id()) + ".options");
+    PolicyPath steps = PolicyPath.of(PathwayGraph.stepsPath(first));
+    StepPlace start = StepPlace.chosen(draft.read().text().orElseThrow(), steps, name -> List.of());
+    FormFlow types = FormFlow.of(state -> BuilderPageFactory.typePage(draft, steps.text(), start, state.data()));
+    assertThat(valid(TestPageRenderer.html(types.show(FormData.empty()))).select("[name=type]").eachAttr("value"))
+        .contains("TASK")
+        .doesNotContain("PUBLISH");
     Stream.of(".steps", ".tests", ".referral.asks")
         .forEach(part -> form(draft, PathwayGraph.path(first) + part));
     Stream.of("bodies", "ladders", "bodies." + framework.bodies().keySet().iterator().next())
@@ -175,20 +187,5 @@ class PathwayPagesTest {
         .extracting(Element::ownText)
         .containsExactly("Undo");
     assertThat(page.select("[role=alert] button").text()).isEqualTo("Undo: New step");
-  }
-
-  @Test
-  void no_plus_makes_a_statutory_step_wait() {
-    EditablePolicy policy =
-        TemplateDraft.withStep(Map.of("name", "Log it", "who", "business-manager"));
-    Document page =
-        pathway(
-            draft(CasePageFixture.partnerships().findFirst().orElseThrow(), text -> policy.yaml()),
-            policy.framework().orElseThrow().caseTypes().get(0));
-
-    assertThat(page.select("a[href*=precedes]").eachAttr("href"))
-        .singleElement()
-        .asString()
-        .endsWith("?precedes=log-it");
   }
 }

@@ -1,0 +1,123 @@
+package org.candour.config.builder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.pathway.StepType;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.junit.jupiter.api.Test;
+
+/** A review that is built from blank, with the types of step and the outcomes page. */
+class StepTypesTest {
+  private static final String STEPS = "reviews.local.steps";
+  private static final String DECISION = "decide-whether-to-hold-a-review";
+  private static final String OUTCOMES = STEPS + "." + DECISION + ".options";
+  private static final String GROUP = "who: safeguarding-partners";
+
+  private final Author author = Author.ofTemplate().withBlankReview("Local");
+
+  private String add(StepType type, String follows, String... fields) {
+    return author.save(
+        STEPS,
+        Stream.concat(Stream.of("type: " + type, "follows: " + follows), Stream.of(fields))
+            .toArray(String[]::new));
+  }
+
+  private ReviewType review() {
+    return author.framework().pathway("local").orElseThrow();
+  }
+
+  @Test
+  void every_type_works_as_it_opens_and_the_review_can_be_finished() {
+    assertThat(author.errors(STEPS, "type: PUBLISH"))
+        .contains(": This step cannot go here. Add a sign-off first.");
+    add(StepType.DECISION, "", GROUP);
+    String returns = add(StepType.ASK_AGENCIES, "", "precedes: " + DECISION, "within: 15");
+    add(StepType.NOTIFY, DECISION + "=stop");
+    String last = add(StepType.APPOINT, DECISION + "=go-ahead");
+    String attach = add(StepType.ATTACH, last);
+    String signOff = add(StepType.SIGN_OFF, attach);
+    String publish = add(StepType.PUBLISH, signOff + "=signed-off");
+    add(StepType.ACTION_PLAN, publish);
+    add(StepType.TASK, last, "name: Meet the family", "for-each: family member");
+    add(StepType.APPROVAL, DECISION, "who: independent-scrutineer");
+    String second = add(StepType.SIGN_OFF, attach, "precedes: " + signOff, "name: Chair’s check");
+    author.save(OUTCOMES, "new-option.1.name: Defer", "new-option.1.next: back", "new-option.1.back: " + returns,
+        "new-option.2.name: Refer on", "new-option.2.next: start", "new-option.2.start: rapid-review");
+
+    Framework framework = author.framework();
+    ReviewType review = review();
+    assertThat(framework.gaps()).isEmpty();
+    assertThat(review.steps()).extracting(StepType::of).contains(StepType.values());
+    assertThat(review.step(returns).orElseThrow().limits()).singleElement().matches(TimeLimit::countsFromRequest);
+    assertThat(author.value(STEPS + "." + returns + ".needed until")).isEqualTo(DECISION);
+    assertThat(author.value(STEPS + "." + attach + ".who")).isEqualTo(author.value(STEPS + "." + last + ".appoints"));
+    assertThat(ReviewDocument.of(review).get(0).signOffs()).extracting(Step::id).containsExactly(second, signOff);
+    assertThat(review.precedes("approve-the-decision", "open-the-rapid-review-of-a-childs-case")).isTrue();
+    new RandomCases(new Random(1), framework, review).finish(publish, played -> {});
+  }
+
+  @Test
+  void each_outcome_takes_or_leaves_the_steps_below() {
+    String work = add(StepType.TASK, "", "name: Do the work");
+    add(StepType.DECISION, "", GROUP, "precedes: " + work);
+    String after = STEPS + "." + work + ".after";
+    assertThat(author.value(after)).isEqualTo("[{" + DECISION + "=[go-ahead]}]");
+    assertThat(author.errors(OUTCOMES, "option.go-ahead.next: end", "option.go-ahead.end: other-action"))
+        .singleElement().asString().contains("“Do the work” follows only this outcome");
+
+    author.save(OUTCOMES, "option.stop.next: start", "option.stop.start: rapid-review");
+    assertThat(author.errors(Author.STEPS + ".decision.options", "new-option.1.name: Local", "new-option.1.next: start", "new-option.1.start: local"))
+        .first().asString().contains("leads back to it");
+
+    author.save(OUTCOMES, "option.stop.next: go-on", "option.stop.go-on: learning-review");
+    assertThat(author.value(after)).contains("go-ahead, stop");
+    assertThat(review().steps()).hasSize(2);
+
+    author.save(OUTCOMES, "option.stop.next: back", "option.stop.back: " + DECISION);
+    assertThat(author.value(OUTCOMES + ".stop")).isEqualTo("{name=No review, reopens=[" + DECISION + "]}");
+    assertThat(author.value(after)).doesNotContain("stop");
+  }
+
+  @Test
+  void a_sign_off_whose_document_is_removed_can_take_another() {
+    String terms = add(StepType.ATTACH, "", "name: Draft the terms", "document-name: Terms");
+    String report = add(StepType.ATTACH, terms);
+    String signOff = STEPS + "." + add(StepType.SIGN_OFF, report, GROUP);
+    String attach = STEPS + "." + report;
+    assertThat(author.errors(attach + ".asks", "question.report.remove: yes"))
+        .singleElement().asString().contains("“Sign off the report” needs this document");
+
+    author.withText(PolicySectionRemoval.of(StepBypass.of(author.policy(), attach).policy(), attach).text());
+    BuilderForm form = BuilderForm.at(author.policy(), signOff).orElseThrow();
+    assertThat(form.inputs(form.values()).get(0).inputs().get(0).hint()).startsWith("This document has been removed");
+    author.save(signOff, "document: terms");
+    assertThat(ReviewDocument.of(review()).get(0).signOffs()).hasSize(1);
+  }
+
+  @Test
+  void a_steps_page_changes_only_what_each_manager_changed() {
+    String step = Author.STEPS + ".imrs-asked";
+    String base = author.policy().yaml();
+    List<String> order = author.policy().at(Author.STEPS).keys();
+    String rule = author.value(step + ".rule");
+    String theirs = author.submit(step, "name: Ask for reviews").text();
+    author.save(step, "guidance: Ring first.", "remind-before: 5, 2", "remind-after: 3",
+        "remind-tells: independent-scrutineer", "rule-says: We ask in writing.");
+
+    assertThat(author.review().step("imrs-asked").orElseThrow().rule().text()).isEqualTo("We ask in writing.");
+    assertThat(author.framework().rules().get(rule)).extracting("text").isNotEqualTo("We ask in writing.");
+    assertThat(author.value(step + ".reminders.rungs")).contains("before=2", "after=3, tells=[independent-scrutineer]");
+    assertThat(author.policy().at(Author.STEPS).keys()).isEqualTo(order);
+    author.withText(ThreeWayMerge.of(base, theirs, author.policy().yaml()).text());
+    assertThat(author.value(step)).contains("Ask for reviews", "Ring first.", "requests=imrs-returned");
+  }
+}
