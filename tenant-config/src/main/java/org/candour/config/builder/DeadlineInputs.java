@@ -203,15 +203,16 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
                 "Set for each case",
                 FormField.text("case", "How is the date agreed? (optional)")),
             FormField.branch(NONE, "No deadline")));
-    List<FormField> kinds = List.of(
-        FormField.oneOf(TYPE, "When is it due?", types),
-        FormField.check(
-            "statutory",
-            "Count working days on which your office is closed, as for a national deadline"),
-        FormField.select(
-            "extended-by",
-            "Who can extend or set the date?",
-            PolicyFormOption.withFirst("", "No one", approvers)));
+    List<FormField> kinds =
+        List.of(
+            FormField.oneOf(TYPE, "When is it due?", types),
+            FormField.check(
+                "statutory",
+                "Count working days on which your office is closed, as for a national deadline"),
+            FormField.select(
+                "extended-by",
+                "Who can extend or set the date?",
+                PolicyFormOption.withFirst("", "No one", approvers)));
     return usual
         ? List.of(
             InputGroup.of("deadline", "", List.of(amount, start)),

@@ -35,7 +35,8 @@ final class DecisionInputs extends TypeInputs {
 
   @Override
   void fill(FormValues values) {
-    values.put(ON, isNew() ? place.earlierDecisions().stream().findFirst().orElse("") : step.text(ON));
+    values.put(
+        ON, isNew() ? place.earlierDecisions().stream().findFirst().orElse("") : step.text(ON));
     values.put(SILENCE, step.findText("silence means").orElse("waits"));
     values.tick(COUNTED, canBeCounted());
     if (isNew()) {
@@ -85,7 +86,8 @@ final class DecisionInputs extends TypeInputs {
                 "Outcomes",
                 "It starts with one outcome that goes on and one that ends the review. You can change them on the next page."))
         : List.of(
-            new Effect("Approved", "The review goes on. The steps after the decision wait for this."),
+            new Effect(
+                "Approved", "The review goes on. The steps after the decision wait for this."),
             new Effect("Sent back", "The approver says why, and the decision is made again."));
   }
 

@@ -68,7 +68,8 @@ final class DocumentInputs extends TypeInputs {
     }
     if (type == StepType.ATTACH) {
       values.put(NAME, "Write the report");
-      values.put(TITLE, all().stream().anyMatch(other -> other.name().equals("Report")) ? "" : "Report");
+      values.put(
+          TITLE, all().stream().anyMatch(other -> other.name().equals("Report")) ? "" : "Report");
       values.put(HEADINGS, "Introduction\nWhat happened and why\nFindings\nRecommendations");
       place.reviewer().filter(role -> isAppointed()).ifPresent(role -> values.put(WHO, role));
       return;
@@ -97,10 +98,13 @@ final class DocumentInputs extends TypeInputs {
               .withHint("One on each line."));
     }
     List<PolicyFormOption> documents =
-        offered().stream().map(found -> new PolicyFormOption(found.id(), found.name(), "")).toList();
+        offered().stream()
+            .map(found -> new PolicyFormOption(found.id(), found.name(), ""))
+            .toList();
     FormField choice = FormField.select(DOCUMENT, "Which document?", documents);
     if (!current().isEmpty() && !choice.offers(current())) {
-      choice = choice.withHint("This document has been removed. Select another, or remove this step.");
+      choice =
+          choice.withHint("This document has been removed. Select another, or remove this step.");
     }
     return type == StepType.SIGN_OFF
         ? List.of(choice)
@@ -169,7 +173,10 @@ final class DocumentInputs extends TypeInputs {
 
   private void attach(Entries entries, PolicyDocument document, PolicyPath path) {
     List<String> others =
-        all().stream().filter(other -> !other.id().equals(current())).map(ReviewDocument::name).toList();
+        all().stream()
+            .filter(other -> !other.id().equals(current()))
+            .map(ReviewDocument::name)
+            .toList();
     String title = entries.name(TITLE, "Enter the name of the document", others);
     String id = isNew() ? document.add(path.child("asks"), title, PolicyNode.empty()) : current();
     if (isNew()) {
@@ -194,7 +201,11 @@ final class DocumentInputs extends TypeInputs {
     ask(entries, document, path, chosen.id(), chosen.name(), DOCUMENT).set(SIGNS_OFF, author);
     if (isNew()) {
       changed.open("options").set(SIGNED_OFF, "Signed off");
-      changed.get("options").open("sent-back").set("name", "Sent back for changes").set("reopens", List.of(author));
+      changed
+          .get("options")
+          .open("sent-back")
+          .set("name", "Sent back for changes")
+          .set("reopens", List.of(author));
       ask(entries, document, path, "changes-needed", "What needs to change?", "text")
           .set("means", "something else")
           .set("for", "sent-back");

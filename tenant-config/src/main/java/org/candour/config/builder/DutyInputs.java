@@ -64,7 +64,9 @@ final class DutyInputs extends TypeInputs {
   private List<PolicyFormOption> reviewers() {
     List<PolicyFormOption> roles =
         place.policy.lexicon().options("posts").stream()
-            .filter(role -> place.policy.root().get("posts").get(role.value()).get("per review").is("yes"))
+            .filter(
+                role ->
+                    place.policy.root().get("posts").get(role.value()).get("per review").is("yes"))
             .toList();
     return roles.isEmpty() ? PolicyFormOption.listOf(NEW_ROLE, REVIEWER + " (a new role)") : roles;
   }
@@ -101,7 +103,8 @@ final class DutyInputs extends TypeInputs {
           place
               .policy
               .lexicon()
-              .options("referrer", "each", "posts", "bodies", "chairs", "agencies", "tags", "outside");
+              .options(
+                  "referrer", "each", "posts", "bodies", "chairs", "agencies", "tags", "outside");
       inputs.add(FormField.of(Widget.BOXES, TELLS, "Who is told?", recipients));
       inputs.add(
           FormField.text(NOTICE, "What does the email say? (optional)")
@@ -188,7 +191,8 @@ final class DutyInputs extends TypeInputs {
     PolicyNode progress =
         addAfter(document, path, "Report progress on the actions").set("reports on actions", "yes");
     progress.set("after", List.of(Map.of(path.key(), List.of("agreed"))));
-    progress.set("limits", List.of(PolicyNode.empty().set("every", "3 months").set("of", path.key())));
+    progress.set(
+        "limits", List.of(PolicyNode.empty().set("every", "3 months").set("of", path.key())));
     addAfter(document, path, "Check the impact of a completed action")
         .remove("stage")
         .set("for each", "completed action")

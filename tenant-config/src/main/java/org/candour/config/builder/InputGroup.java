@@ -20,7 +20,12 @@ public record InputGroup(
     boolean folded) {
 
   InputGroup(
-      String id, String title, String hint, List<Row> rows, String addAnother, List<FormField> inputs) {
+      String id,
+      String title,
+      String hint,
+      List<Row> rows,
+      String addAnother,
+      List<FormField> inputs) {
     this(id, title, hint, rows, addAnother, inputs, false);
   }
 

@@ -63,7 +63,8 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
     }
     boolean ends =
         option.has("counts as")
-            ? Set.of(OptionRestriction.NO_REVIEW, OTHER_ACTION).containsAll(option.texts("counts as"))
+            ? Set.of(OptionRestriction.NO_REVIEW, OTHER_ACTION)
+                .containsAll(option.texts("counts as"))
             : followers(id).stream().noneMatch(this::isFurtherWork);
     return ends || option.get("closes").is("yes") ? Next.END : Next.GO_ON;
   }
@@ -96,7 +97,9 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
     return (int)
         order.steps().keys().stream()
             .filter(step -> order.leadingTo(step).contains(decision))
-            .filter(step -> order.branchesOf(step).getOrDefault(decision, Set.of(option)).contains(option))
+            .filter(
+                step ->
+                    order.branchesOf(step).getOrDefault(decision, Set.of(option)).contains(option))
             .count();
   }
 
@@ -104,7 +107,8 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
   Optional<PolicyNode> opening(String option) {
     return order.steps().children().stream()
         .filter(step -> step.has(OPENS) && order.leadingTo(step.key()).contains(decision))
-        .filter(step -> order.branchesOf(step.key()).getOrDefault(decision, Set.of()).contains(option))
+        .filter(
+            step -> order.branchesOf(step.key()).getOrDefault(decision, Set.of()).contains(option))
         .findFirst();
   }
 
@@ -124,7 +128,8 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
     }
     boolean counted = options().get(option).has("counts as");
     if (next == Next.GO_ON) {
-      if (followers(option).stream().noneMatch(step -> names(step, option) && isFurtherWork(step))) {
+      if (followers(option).stream()
+          .noneMatch(step -> names(step, option) && isFurtherWork(step))) {
         others(option, Next.GO_ON).findFirst().ifPresent(other -> share(other, option));
       }
       return counted || next(option) == Next.GO_ON
@@ -164,7 +169,8 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
   private void share(String other, String option) {
     for (String step : followers(other)) {
       if (names(step, other)) {
-        order.follow(step, decision, Stream.concat(followed(step).stream(), Stream.of(option)).toList());
+        order.follow(
+            step, decision, Stream.concat(followed(step).stream(), Stream.of(option)).toList());
       }
     }
   }
@@ -194,7 +200,9 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
 
   /** Gives an outcome the task of opening a type of review, once the decision is approved. */
   void open(Entries entries, PolicyDocument document, String option, String review) {
-    String usual = "Open the " + Sentence.uncapitalise(SectionNames.nameOf(document.root().get("reviews"), review));
+    String usual =
+        "Open the "
+            + Sentence.uncapitalise(SectionNames.nameOf(document.root().get("reviews"), review));
     boolean taken = order.stepsExcept("").stream().anyMatch(step -> step.label().equals(usual));
     String name = taken ? usual + " after “" + SectionNames.nameOf(options(), option) + "”" : usual;
     Optional<PolicyNode> existing = opening(option);
@@ -209,8 +217,11 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
             .filter(step -> order.steps().get(step).text("on").equals(decision))
             .filter(step -> !order.branchesOf(step).containsKey(decision));
     StepOrder.setLinks(
-        task, StepOrder.AFTER, Stream.concat(Stream.of(decision + "=" + option), approvals).toList());
-    new SourceInputs(place.policy).defineRule(entries, document, task.set(OPENS, review), owed(name), "refuse");
+        task,
+        StepOrder.AFTER,
+        Stream.concat(Stream.of(decision + "=" + option), approvals).toList());
+    new SourceInputs(place.policy)
+        .defineRule(entries, document, task.set(OPENS, review), owed(name), "refuse");
     order.takeStageFromAbove(document.add(place.stepsPath, name, task));
   }
 

@@ -80,7 +80,11 @@ public final class OutcomesForm extends BuilderForm {
   @Override
   public String title() {
     String owner =
-        policy.framework().flatMap(path::stepIn).map(step -> step.owner().displayText()).orElse("they");
+        policy
+            .framework()
+            .flatMap(path::stepIn)
+            .map(step -> step.owner().displayText())
+            .orElse("they");
     return "What can " + owner + " decide?";
   }
 
@@ -114,7 +118,10 @@ public final class OutcomesForm extends BuilderForm {
           String.join("", answers) + option.findText(LEADS_TO).map(SEPARATOR::concat).orElse("");
       values.put(
           row.field(next.field()),
-          saved.opening(option.key()).map(step -> step.text(Outcomes.OPENS)).orElse(answers.size() > 1 ? FormField.KEEP : answer));
+          saved
+              .opening(option.key())
+              .map(step -> step.text(Outcomes.OPENS))
+              .orElse(answers.size() > 1 ? FormField.KEEP : answer));
     }
   }
 
@@ -174,10 +181,17 @@ public final class OutcomesForm extends BuilderForm {
       if (!row.isNew()) {
         inputs.add(FormField.check(row.field("remove"), "Remove"));
       }
-      String title = row.isNew() ? "Outcome " + (rows.size() + 1) : SectionNames.nameOf(current, row.id());
+      String title =
+          row.isNew() ? "Outcome " + (rows.size() + 1) : SectionNames.nameOf(current, row.id());
       rows.add(new InputGroup.Row(title, inputs, "", "", row.isNew() ? "" : note(row.id())));
     }
-    return List.of(new InputGroup("options", "", "", rows, "Add another outcome", List.of()));
+    return List.of(
+        new InputGroup("options", "", "", rows, "Add another outcome", List.of()),
+        InputGroup.folded(
+            "source",
+            "Source",
+            "A task to start another review will cite this.",
+            new SourceInputs(policy).citationInputs()));
   }
 
   private String note(String option) {
@@ -189,7 +203,8 @@ public final class OutcomesForm extends BuilderForm {
               count == 0
                   ? "No steps follow yet. Select + under it to add one."
                   : Plural.count(count, "step follows.", "steps follow.");
-          case START -> "The business unit gets a task to open it. This review stays open until then.";
+          case START ->
+              "The business unit gets a task to open it. This review stays open until then.";
           case BACK -> "This is not counted as a decision. The deadline does not move.";
           case END -> {
             if (current.get(option).get("closes").is("yes")) {
@@ -218,7 +233,8 @@ public final class OutcomesForm extends BuilderForm {
         Optional<Next> next = Next.withField(entries.text(row.field(NEXT)));
         if (next.isEmpty()) {
           entries.reject(row.field(NEXT), "Select what happens after “" + name + "”");
-        } else if (entries.changed(row.field("name"), row.field(NEXT), row.field(next.get().field()))) {
+        } else if (entries.changed(
+            row.field("name"), row.field(NEXT), row.field(next.get().field()))) {
           PolicyNode option = options.open(id).set("name", name);
           if (entries.changed(row.field(NEXT), row.field(next.get().field()))) {
             applyNext(entries, document, row, outcomes, next.get(), option);
@@ -240,7 +256,12 @@ public final class OutcomesForm extends BuilderForm {
   }
 
   private void applyNext(
-      Entries entries, PolicyDocument document, RowKey row, Outcomes outcomes, Next next, PolicyNode option) {
+      Entries entries,
+      PolicyDocument document,
+      RowKey row,
+      Outcomes outcomes,
+      Next next,
+      PolicyNode option) {
     String field = row.field(next.field());
     String answer = entries.text(field);
     String name = "“" + option.text("name") + "”";
@@ -249,7 +270,8 @@ public final class OutcomesForm extends BuilderForm {
     }
     switch (next) {
       case BACK ->
-          option.set(REOPENS, List.of(entries.required(field, "Select what is done again after " + name)));
+          option.set(
+              REOPENS, List.of(entries.required(field, "Select what is done again after " + name)));
       case START -> {
         entries.required(field, "Select the type of review that " + name + " starts");
         if (mustBeCounted()) {

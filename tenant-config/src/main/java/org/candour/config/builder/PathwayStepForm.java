@@ -85,7 +85,8 @@ public final class PathwayStepForm extends BuilderForm {
 
   /** A role that is filled for each review can own a step only if this review fills it. */
   private List<PolicyFormOption> parties() {
-    return options(place.stepsPath, "posts", "bodies", "chairs", "agencies", "tags", "outside").stream()
+    return options(place.stepsPath, "posts", "bodies", "chairs", "agencies", "tags", "outside")
+        .stream()
         .filter(
             party ->
                 !root.get("posts").get(party.value()).get("per review").is("yes")
@@ -97,7 +98,9 @@ public final class PathwayStepForm extends BuilderForm {
     if (type != StepType.ASK_AGENCIES) {
       return PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", parties());
     }
-    return place.inReview() ? options(place.stepsPath, "each", "every") : options(place.stepsPath, "every");
+    return place.inReview()
+        ? options(place.stepsPath, "each", "every")
+        : options(place.stepsPath, "every");
   }
 
   @Override
@@ -138,7 +141,9 @@ public final class PathwayStepForm extends BuilderForm {
         InputGroup.folded(
             "wording",
             "Guidance, wording and other settings",
-            id.isEmpty() ? "" : "Saving keeps any setting that this page does not show. You can change those in the text editor.",
+            id.isEmpty()
+                ? ""
+                : "Saving keeps any setting that this page does not show. You can change those in the text editor.",
             otherInputs()));
     return groups;
   }

@@ -292,7 +292,9 @@ final class QuestionsForm extends BuilderForm {
   }
 
   private void keepDocumentInUse(Entries entries, RowKey row) {
-    if (row.isNew() || !path.isStep() || !askedQuestions.get(row.id()).get("takes").is("document")) {
+    if (row.isNew()
+        || !path.isStep()
+        || !askedQuestions.get(row.id()).get("takes").is("document")) {
       return;
     }
     StepOrder order = new StepOrder(root.at(path.parent()));

@@ -21,8 +21,10 @@ record ReminderInputs(EditablePolicy policy, PolicyNode step) {
   }
 
   void fill(FormValues values) {
-    values.put(EARLY, String.join(", ", rungs(BEFORE).stream().map(rung -> rung.text(BEFORE)).toList()));
-    values.put(LATE, String.join(", ", rungs(AFTER).stream().map(rung -> rung.text(AFTER)).toList()));
+    values.put(
+        EARLY, String.join(", ", rungs(BEFORE).stream().map(rung -> rung.text(BEFORE)).toList()));
+    values.put(
+        LATE, String.join(", ", rungs(AFTER).stream().map(rung -> rung.text(AFTER)).toList()));
     rungs(AFTER).forEach(last -> values.putAll(TELLS, last.texts("tells")));
   }
 
@@ -56,7 +58,8 @@ record ReminderInputs(EditablePolicy policy, PolicyNode step) {
     }
     if (!changed.has("reminders")) {
       String sentence = "“" + entries.text(PathwayStepForm.NAME) + "” has its own reminders.";
-      new SourceInputs(policy).defineRule(entries, document, changed.open("reminders"), sentence, "remind");
+      new SourceInputs(policy)
+          .defineRule(entries, document, changed.open("reminders"), sentence, "remind");
     }
     changed.open("reminders").set("rungs", rungs);
   }
@@ -64,7 +67,10 @@ record ReminderInputs(EditablePolicy policy, PolicyNode step) {
   /** A reminder whose day is unchanged keeps its other settings. */
   private List<PolicyNode> entered(Entries entries, String field, String key) {
     List<String> days =
-        Stream.of(entries.text(field).split("[,\\s]+")).filter(day -> !day.isEmpty()).distinct().toList();
+        Stream.of(entries.text(field).split("[,\\s]+"))
+            .filter(day -> !day.isEmpty())
+            .distinct()
+            .toList();
     if (!days.stream().allMatch(day -> day.matches("[1-9]\\d?"))) {
       entries.reject(field, "Enter whole numbers from 1 to 99, such as 5, 2");
     }

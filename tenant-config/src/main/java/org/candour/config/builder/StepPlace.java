@@ -162,7 +162,9 @@ public final class StepPlace {
     return switch (type) {
       case APPROVAL ->
           unless(!earlierDecisions().isEmpty(), "Add a decision first.")
-              .or(() -> unless(!followsSignOff(), "Add it below the decision, before any sign-off."));
+              .or(
+                  () ->
+                      unless(!followsSignOff(), "Add it below the decision, before any sign-off."));
       case APPOINT -> unless(reviewer().isEmpty(), "This review already appoints one.");
       case SIGN_OFF -> unless(!attached().isEmpty(), "Add a step that attaches a document first.");
       case PUBLISH ->

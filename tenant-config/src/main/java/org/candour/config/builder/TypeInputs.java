@@ -50,7 +50,12 @@ abstract class TypeInputs {
 
   /** Adds a question that must be answered. */
   PolicyNode ask(
-      Entries entries, PolicyDocument document, PolicyPath path, String id, String name, String takes) {
+      Entries entries,
+      PolicyDocument document,
+      PolicyPath path,
+      String id,
+      String name,
+      String takes) {
     PolicyNode question = document.open(path).open("asks").open(id);
     question.set("name", name).set("takes", takes);
     QuestionsForm.require(place.policy, entries, document, question, name);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.PolicyFixtures;
@@ -12,6 +11,7 @@ import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.form.ReviewCopy;
 import org.candour.config.tree.PolicyPath;
@@ -64,7 +64,8 @@ public final class Author {
   }
 
   Author withBlankReview(String name) {
-    return withText(ReviewCopy.blank(policy, name, "learning review", LocalDate.of(2026, 6, 1)).text());
+    return withText(
+        ReviewCopy.blank(policy, name, "learning review", LocalDate.of(2026, 6, 1)).text());
   }
 
   Author withText(String text) {
@@ -97,7 +98,27 @@ public final class Author {
     }
     BuilderForm form = BuilderForm.at(policy, path, typed).orElseThrow();
     FormValues opened = form.values();
-    return form.submit(name -> typed.asMap().getOrDefault(name, opened.all(name)));
+    // A browser sends only the controls that are on the page.
+    List<String> shown =
+        form.inputs(opened).stream()
+            .flatMap(
+                group ->
+                    Stream.concat(
+                        group.rows().stream().flatMap(row -> row.inputs().stream()),
+                        group.inputs().stream()))
+            .flatMap(Author::names)
+            .toList();
+    return form.submit(
+        name ->
+            typed.asMap().getOrDefault(name, shown.contains(name) ? opened.all(name) : List.of()));
+  }
+
+  private static Stream<String> names(FormField field) {
+    return Stream.concat(
+        Stream.of(field.name(), field.name() + ".unit"),
+        field.branches().stream()
+            .flatMap(branch -> branch.fields().stream())
+            .flatMap(Author::names));
   }
 
   /** Saves a form, and returns the id of what it added or changed. */

@@ -128,9 +128,7 @@ class BuilderFormTest {
         .contains("no outcome of “Triage” leads to both");
 
     author.save(
-        STEPS,
-        "name: Approve",
-"type: APPROVAL", "who: independent-scrutineer", "follows: triage");
+        STEPS, "name: Approve", "type: APPROVAL", "who: independent-scrutineer", "follows: triage");
 
     ReviewType review = author.review();
     assertThat(review.precedes("approve", "carry-on")).isTrue();
@@ -226,7 +224,13 @@ class BuilderFormTest {
   void only_a_group_decides_without_a_meeting_and_only_a_return_has_a_request() {
     author.save(STEPS + ".decision", "without-meeting: yes");
     assertThat(author.review().step("decision").orElseThrow().withoutMeeting()).isTrue();
-    assertThat(author.errors(STEPS + ".decision", MANAGER, "deadline: within", "within: 2", "within-of: the request"))
+    assertThat(
+            author.errors(
+                STEPS + ".decision",
+                MANAGER,
+                "deadline: within",
+                "within: 2",
+                "within-of: the request"))
         .satisfiesExactlyInAnyOrder(
             error -> assertThat(error).contains("panel or group"),
             error -> assertThat(error).contains("has a request"));
@@ -392,7 +396,8 @@ class BuilderFormTest {
     adults.save(
         decision,
         "new-option.1.name: Single agency",
-        "new-option.1.next: end", "new-option.1.end: other-action");
+        "new-option.1.next: end",
+        "new-option.1.end: other-action");
 
     assertThat(adults.value(decision + ".single-agency.when"))
         .contains("care-needs")

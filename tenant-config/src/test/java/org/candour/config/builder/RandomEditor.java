@@ -16,7 +16,6 @@ import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyPath;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
 
@@ -75,7 +74,8 @@ final class RandomEditor {
       choose(kind);
     }
     BuilderForm form =
-        BuilderForm.at(policy, adding ? steps : at, field -> typed.getOrDefault(field, List.of())).orElseThrow();
+        BuilderForm.at(policy, adding ? steps : at, field -> typed.getOrDefault(field, List.of()))
+            .orElseThrow();
     Map<String, FormField> fields = new HashMap<>();
     form.inputs(form.values())
         .forEach(group -> group.inputs().forEach(field -> fields.put(field.name(), field)));
@@ -102,7 +102,8 @@ final class RandomEditor {
     PathwayLayout.Position plus = any(positions(PathwayLayout.of(review).main()).toList());
     typed.put(StepPlace.FOLLOWS, PathwayGraph.linkCodes(plus.after()));
     typed.put(StepPlace.PRECEDES, plus.before());
-    StepType type = kind == Kind.ANY_TYPE ? any(List.of(StepType.values())) : StepType.valueOf(kind.name());
+    StepType type =
+        kind == Kind.ANY_TYPE ? any(List.of(StepType.values())) : StepType.valueOf(kind.name());
     type(StepPlace.TYPE, type.name());
   }
 
@@ -129,7 +130,10 @@ final class RandomEditor {
     }
     FormField choice = fields.get("deadline");
     FormField.Branch branch =
-        any(choice.branches().stream().filter(other -> !other.fields().isEmpty() || other.key().equals("within")).toList());
+        any(
+            choice.branches().stream()
+                .filter(other -> !other.fields().isEmpty() || other.key().equals("within"))
+                .toList());
     type(choice.name(), branch.key());
     type(NewSourceDocument.NAME, "Source of " + name);
     branch.fields().forEach(field -> fill(field, name));

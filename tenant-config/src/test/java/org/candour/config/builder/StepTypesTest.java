@@ -50,18 +50,30 @@ class StepTypesTest {
     add(StepType.TASK, last, "name: Meet the family", "for-each: family member");
     add(StepType.APPROVAL, DECISION, "who: independent-scrutineer");
     String second = add(StepType.SIGN_OFF, attach, "precedes: " + signOff, "name: Chair’s check");
-    author.save(OUTCOMES, "new-option.1.name: Defer", "new-option.1.next: back", "new-option.1.back: " + returns,
-        "new-option.2.name: Refer on", "new-option.2.next: start", "new-option.2.start: rapid-review");
+    author.save(
+        OUTCOMES,
+        "new-option.1.name: Defer",
+        "new-option.1.next: back",
+        "new-option.1.back: " + returns,
+        "new-option.2.name: Refer on",
+        "new-option.2.next: start",
+        "new-option.2.start: rapid-review");
 
     Framework framework = author.framework();
     ReviewType review = review();
     assertThat(framework.gaps()).isEmpty();
     assertThat(review.steps()).extracting(StepType::of).contains(StepType.values());
-    assertThat(review.step(returns).orElseThrow().limits()).singleElement().matches(TimeLimit::countsFromRequest);
+    assertThat(review.step(returns).orElseThrow().limits())
+        .singleElement()
+        .matches(TimeLimit::countsFromRequest);
     assertThat(author.value(STEPS + "." + returns + ".needed until")).isEqualTo(DECISION);
-    assertThat(author.value(STEPS + "." + attach + ".who")).isEqualTo(author.value(STEPS + "." + last + ".appoints"));
-    assertThat(ReviewDocument.of(review).get(0).signOffs()).extracting(Step::id).containsExactly(second, signOff);
-    assertThat(review.precedes("approve-the-decision", "open-the-rapid-review-of-a-childs-case")).isTrue();
+    assertThat(author.value(STEPS + "." + attach + ".who"))
+        .isEqualTo(author.value(STEPS + "." + last + ".appoints"));
+    assertThat(ReviewDocument.of(review).get(0).signOffs())
+        .extracting(Step::id)
+        .containsExactly(second, signOff);
+    assertThat(review.precedes("approve-the-decision", "open-the-rapid-review-of-a-childs-case"))
+        .isTrue();
     new RandomCases(new Random(1), framework, review).finish(publish, played -> {});
   }
 
@@ -71,19 +83,31 @@ class StepTypesTest {
     add(StepType.DECISION, "", GROUP, "precedes: " + work);
     String after = STEPS + "." + work + ".after";
     assertThat(author.value(after)).isEqualTo("[{" + DECISION + "=[go-ahead]}]");
-    assertThat(author.errors(OUTCOMES, "option.go-ahead.next: end", "option.go-ahead.end: other-action"))
-        .singleElement().asString().contains("“Do the work” follows only this outcome");
+    assertThat(
+            author.errors(
+                OUTCOMES, "option.go-ahead.next: end", "option.go-ahead.end: other-action"))
+        .singleElement()
+        .asString()
+        .contains("“Do the work” follows only this outcome");
 
     author.save(OUTCOMES, "option.stop.next: start", "option.stop.start: rapid-review");
-    assertThat(author.errors(Author.STEPS + ".decision.options", "new-option.1.name: Local", "new-option.1.next: start", "new-option.1.start: local"))
-        .first().asString().contains("leads back to it");
+    assertThat(
+            author.errors(
+                Author.STEPS + ".decision.options",
+                "new-option.1.name: Local",
+                "new-option.1.next: start",
+                "new-option.1.start: local"))
+        .first()
+        .asString()
+        .contains("leads back to it");
 
     author.save(OUTCOMES, "option.stop.next: go-on", "option.stop.go-on: learning-review");
     assertThat(author.value(after)).contains("go-ahead, stop");
     assertThat(review().steps()).hasSize(2);
 
     author.save(OUTCOMES, "option.stop.next: back", "option.stop.back: " + DECISION);
-    assertThat(author.value(OUTCOMES + ".stop")).isEqualTo("{name=No review, reopens=[" + DECISION + "]}");
+    assertThat(author.value(OUTCOMES + ".stop"))
+        .isEqualTo("{name=No review, reopens=[" + DECISION + "]}");
     assertThat(author.value(after)).doesNotContain("stop");
   }
 
@@ -94,11 +118,15 @@ class StepTypesTest {
     String signOff = STEPS + "." + add(StepType.SIGN_OFF, report, GROUP);
     String attach = STEPS + "." + report;
     assertThat(author.errors(attach + ".asks", "question.report.remove: yes"))
-        .singleElement().asString().contains("“Sign off the report” needs this document");
+        .singleElement()
+        .asString()
+        .contains("“Sign off the report” needs this document");
 
-    author.withText(PolicySectionRemoval.of(StepBypass.of(author.policy(), attach).policy(), attach).text());
+    author.withText(
+        PolicySectionRemoval.of(StepBypass.of(author.policy(), attach).policy(), attach).text());
     BuilderForm form = BuilderForm.at(author.policy(), signOff).orElseThrow();
-    assertThat(form.inputs(form.values()).get(0).inputs().get(0).hint()).startsWith("This document has been removed");
+    assertThat(form.inputs(form.values()).get(0).inputs().get(0).hint())
+        .startsWith("This document has been removed");
     author.save(signOff, "document: terms");
     assertThat(ReviewDocument.of(review()).get(0).signOffs()).hasSize(1);
   }
@@ -110,14 +138,24 @@ class StepTypesTest {
     List<String> order = author.policy().at(Author.STEPS).keys();
     String rule = author.value(step + ".rule");
     String theirs = author.submit(step, "name: Ask for reviews").text();
-    author.save(step, "guidance: Ring first.", "remind-before: 5, 2", "remind-after: 3",
-        "remind-tells: independent-scrutineer", "rule-says: We ask in writing.");
+    author.save(
+        step,
+        "guidance: Ring first.",
+        "remind-before: 5, 2",
+        "remind-after: 3",
+        "remind-tells: independent-scrutineer",
+        "rule-says: We ask in writing.");
 
-    assertThat(author.review().step("imrs-asked").orElseThrow().rule().text()).isEqualTo("We ask in writing.");
-    assertThat(author.framework().rules().get(rule)).extracting("text").isNotEqualTo("We ask in writing.");
-    assertThat(author.value(step + ".reminders.rungs")).contains("before=2", "after=3, tells=[independent-scrutineer]");
+    assertThat(author.review().step("imrs-asked").orElseThrow().rule().text())
+        .isEqualTo("We ask in writing.");
+    assertThat(author.framework().rules().get(rule))
+        .extracting("text")
+        .isNotEqualTo("We ask in writing.");
+    assertThat(author.value(step + ".reminders.rungs"))
+        .contains("before=2", "after=3, tells=[independent-scrutineer]");
     assertThat(author.policy().at(Author.STEPS).keys()).isEqualTo(order);
     author.withText(ThreeWayMerge.of(base, theirs, author.policy().yaml()).text());
-    assertThat(author.value(step)).contains("Ask for reviews", "Ring first.", "requests=imrs-returned");
+    assertThat(author.value(step))
+        .contains("Ask for reviews", "Ring first.", "requests=imrs-returned");
   }
 }

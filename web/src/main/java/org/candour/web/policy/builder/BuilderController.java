@@ -13,19 +13,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.builder.OutcomesForm;
-import org.candour.config.builder.StepPlace;
-import org.candour.config.pathway.StepType;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.FormValues;
+import org.candour.config.builder.OutcomesForm;
 import org.candour.config.builder.PathwayStepForm;
+import org.candour.config.builder.StepPlace;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -68,8 +67,11 @@ public class BuilderController extends AbstractController {
       return PageResponses.redirectTo(draft.pathwayUrl(path()));
     }
     if (PolicyPath.of(path()).isStepList()) {
-      StepPlace place = StepPlace.chosen(draft.read().text().orElseThrow(), PolicyPath.of(path()), query::all);
-      if (StepType.named(query.text(StepPlace.TYPE)).filter(type -> place.whyNot(type).isEmpty()).isEmpty()) {
+      StepPlace place =
+          StepPlace.chosen(draft.read().text().orElseThrow(), PolicyPath.of(path()), query::all);
+      if (StepType.named(query.text(StepPlace.TYPE))
+          .filter(type -> place.whyNot(type).isEmpty())
+          .isEmpty()) {
         return askForType(draft, place, query);
       }
     }
@@ -77,7 +79,8 @@ public class BuilderController extends AbstractController {
     values
         .fields()
         .putAll(draft.withDefaultSource(form.get().values().asMap(), LondonTime.dayOf(now())));
-    for (String name : List.of(StepPlace.TYPE, StepPlace.FOLLOWS, StepPlace.PRECEDES, OpenDraft.BACK, "saved")) {
+    for (String name :
+        List.of(StepPlace.TYPE, StepPlace.FOLLOWS, StepPlace.PRECEDES, OpenDraft.BACK, "saved")) {
       values = values.with(name, query.all(name));
     }
     return flow(draft, form.get(), draft.newestRevision()).show(values);
@@ -87,7 +90,8 @@ public class BuilderController extends AbstractController {
     FormFlow flow = FormFlow.of(form -> BuilderPageFactory.typePage(draft, path(), place, query));
     return query.text("chosen").isEmpty()
         ? flow.show(query)
-        : flow.reject(query, List.of(PolicyFieldView.error(StepPlace.TYPE, "Select the type of step")));
+        : flow.reject(
+            query, List.of(PolicyFieldView.error(StepPlace.TYPE, "Select the type of step")));
   }
 
   @POST
@@ -96,7 +100,8 @@ public class BuilderController extends AbstractController {
     OpenDraft draft = drafts.openForWrite(caller());
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
-    BuilderForm form = BuilderForm.at(policy, path(), formData::all).orElseThrow(NotFoundException::new);
+    BuilderForm form =
+        BuilderForm.at(policy, path(), formData::all).orElseThrow(NotFoundException::new);
     FormFlow flow = flow(draft, form, seen);
     if (!formData.text(BuilderForm.MORE).isEmpty()) {
       return flow.show(formData);

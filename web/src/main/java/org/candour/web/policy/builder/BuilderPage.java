@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
-import org.candour.web.policy.diagram.Diagram;
 import org.candour.web.common.form.Question;
+import org.candour.web.policy.diagram.Diagram;
 import org.candour.web.policy.parts.PolicyFieldView;
 
 /**
@@ -62,7 +62,9 @@ public record BuilderPage(
     private static Stream<String> idsOf(PolicyFieldView field) {
       return Stream.concat(
           Stream.of(field.id()),
-          field.branches().stream().flatMap(branch -> branch.fields().stream()).flatMap(GroupView::idsOf));
+          field.branches().stream()
+              .flatMap(branch -> branch.fields().stream())
+              .flatMap(GroupView::idsOf));
     }
   }
 
@@ -73,5 +75,10 @@ public record BuilderPage(
    * @param settings the URL of its other settings; may be empty
    */
   public record RowView(
-      String title, List<PolicyFieldView> fields, String up, String down, String settings, String note) {}
+      String title,
+      List<PolicyFieldView> fields,
+      String up,
+      String down,
+      String settings,
+      String note) {}
 }

@@ -10,7 +10,6 @@ import org.candour.config.builder.NamesForm;
 import org.candour.config.builder.OutcomesForm;
 import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.builder.StepPlace;
-import org.candour.web.policy.diagram.Diagram;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -23,6 +22,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.builder.BuilderPage.GroupView;
 import org.candour.web.policy.builder.BuilderPage.RowView;
+import org.candour.web.policy.diagram.Diagram;
 import org.candour.web.policy.parts.OpenDraft;
 import org.candour.web.policy.parts.PolicyFieldViews;
 
@@ -94,11 +94,12 @@ final class BuilderPageFactory {
         review.map(type -> new SettingsSummary(draft, framework.orElseThrow(), type, path));
     return new BuilderPage(
         EditorHeader.of(
-            draft,
-            criteria ? review.map(ReviewType::name).orElse(form.title()) : form.title(),
-            criteria ? EditorHeader.tabs(draft, review) : List.of(),
-            url(),
-            formData.text("saved")).under(form.caption()),
+                draft,
+                criteria ? review.map(ReviewType::name).orElse(form.title()) : form.title(),
+                criteria ? EditorHeader.tabs(draft, review) : List.of(),
+                url(),
+                formData.text("saved"))
+            .under(form.caption()),
         url(),
         draft.revisionToken(seen),
         draft.returnUrl(formData).map(draft::returnValue).orElse(""),
@@ -157,7 +158,7 @@ final class BuilderPageFactory {
               row.settingsPath().isEmpty()
                   ? ""
                   : draft.returningTo(url(), draft.sectionUrl(row.settingsPath(), "")),
- row.note()));
+              row.note()));
     }
     return new GroupView(
         group.id(),
@@ -167,7 +168,7 @@ final class BuilderPageFactory {
         group.addAnother(),
         views.of(group.inputs()),
         group.id().equals("quorum") ? recommendedQuorum() : "",
- group.folded());
+        group.folded());
   }
 
   private String recommendedQuorum() {

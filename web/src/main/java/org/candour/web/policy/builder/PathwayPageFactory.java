@@ -23,7 +23,6 @@ import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
-import org.candour.config.review.StatutorySteps;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.PathwayLayout;
@@ -104,7 +103,8 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
 
   DiagramFactory diagrams() {
     Framework base = draft.base().lenientFramework().orElse(framework);
-    return new DiagramFactory(framework, review, base, this::changed, this::pageOf, this::insertUrl);
+    return new DiagramFactory(
+        framework, review, base, this::changed, this::pageOf, this::insertUrl);
   }
 
   private PathwayPage.Point point(Departure departure) {

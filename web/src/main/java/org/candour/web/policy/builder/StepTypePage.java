@@ -45,7 +45,8 @@ public record StepTypePage(
 
   static List<FormData.HiddenField> carried(FormData data, String... names) {
     return Stream.of(names)
-        .flatMap(name -> data.all(name).stream().map(value -> new FormData.HiddenField(name, value)))
+        .flatMap(
+            name -> data.all(name).stream().map(value -> new FormData.HiddenField(name, value)))
         .toList();
   }
 }

@@ -50,7 +50,7 @@ record CardFactory(
     if (review.isOfCase()) {
       return new Card(
           "referral-card",
-"",
+          "",
           "First referral of the case",
           "",
           "",
@@ -64,7 +64,7 @@ record CardFactory(
     String style = markChange(baseReview().isEmpty(), changed.test(path), tags);
     return new Card(
         "referral-card",
-"",
+        "",
         review.isMatter() ? "Opening form" : "Referral",
         urlOfPath.apply(path),
         style,
@@ -92,8 +92,7 @@ record CardFactory(
     StepSummary summary = new StepSummary(framework, review, step);
     Optional<StepSummary> old =
         baseReview()
-            .flatMap(
-                was -> was.step(step.id()).map(before -> new StepSummary(base, was, before)));
+            .flatMap(was -> was.step(step.id()).map(before -> new StepSummary(base, was, before)));
     boolean showsOrder =
         statesOrder
             || (changed.test(path)
@@ -122,7 +121,7 @@ record CardFactory(
     }
     return new Card(
         "step-" + step.id(),
- type.label(),
+        type.label(),
         summary.name(),
         urlOfPath.apply(path),
         style,

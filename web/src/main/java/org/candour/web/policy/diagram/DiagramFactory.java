@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.pathway.StepType;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.pathway.StepType;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PathwayLayout;
@@ -90,7 +90,10 @@ public final class DiagramFactory {
     return forks(PathwayLayout.of(review).main())
         .filter(fork -> fork.step().id().equals(id))
         .findFirst()
-        .map(fork -> List.of(row(NO_LINK, List.of(cards.step(fork.step(), false, true))), fork(fork, true)))
+        .map(
+            fork ->
+                List.of(
+                    row(NO_LINK, List.of(cards.step(fork.step(), false, true))), fork(fork, true)))
         .map(rows -> new Diagram(new LaneView(rows, NO_LINK, "", false), List.of(), List.of()));
   }
 
@@ -100,7 +103,8 @@ public final class DiagramFactory {
         .flatMap(
             fork ->
                 Stream.concat(
-                    Stream.of(fork), fork.branches().stream().flatMap(branch -> forks(branch.lane()))));
+                    Stream.of(fork),
+                    fork.branches().stream().flatMap(branch -> forks(branch.lane()))));
   }
 
   private static RowView row(Link insert, List<Diagram.Card> parallel) {
@@ -117,9 +121,12 @@ public final class DiagramFactory {
         && rows.get(last - 1) instanceof Tier tier
         && tier.steps().equals(List.of(fork.step()))) {
       List<Branch> onward = fork.branches().stream().filter(branch -> !branch.goesBack()).toList();
-      if (onward.size() == 1 && fork.branches().stream().allMatch(branch -> !branch.goesBack() || branch.lane().rows().isEmpty())) {
+      if (onward.size() == 1
+          && fork.branches().stream()
+              .allMatch(branch -> !branch.goesBack() || branch.lane().rows().isEmpty())) {
         Lane rest = straightened(onward.get(0).lane());
-        return new Lane(Stream.concat(rows.stream().limit(last), rest.rows().stream()).toList(), rest.end());
+        return new Lane(
+            Stream.concat(rows.stream().limit(last), rest.rows().stream()).toList(), rest.end());
       }
     }
     return lane;
@@ -162,14 +169,16 @@ public final class DiagramFactory {
             && fork.branches().stream()
                 .flatMap(branch -> straightened(branch.lane()).rows().stream())
                 .allMatch(row -> row instanceof Tier tier && tier.steps().size() == 1);
-    // Only a row of columns keeps its outcomes in view, so only there can they keep their order.
+    // Stacked branches keep the layout's order, in which a long one does not bury the others.
     List<Option> outcomes = StepGraph.outcomes(fork.step());
     return new RowView(
         NO_LINK,
         List.of(),
         directlyBelow ? "" : "Depending on " + quoted(fork.step()),
         fork.branches().stream()
-            .sorted(Comparator.comparingInt(branch -> columns ? outcomes.indexOf(branch.outcomes().get(0)) : 0))
+            .sorted(
+                Comparator.comparingInt(
+                    branch -> columns ? outcomes.indexOf(branch.outcomes().get(0)) : 0))
             .map(branch -> branch(fork.step(), branch))
             .toList(),
         columns);
@@ -185,14 +194,13 @@ public final class DiagramFactory {
     }
     String ending =
         endings.entrySet().stream()
-            .map(way -> (endings.size() == 1 ? "" : Sentence.or(way.getValue()) + ": ") + way.getKey())
+            .map(
+                way ->
+                    (endings.size() == 1 ? "" : Sentence.or(way.getValue()) + ": ") + way.getKey())
             .collect(Collectors.joining(". "));
     LaneView lane = lane(branch.lane(), "the outcome “" + label + "”", ending);
     return new BranchView(
-        label,
-        branch.goesBack()
-            ? new LaneView(lane.rows(), NO_LINK, ending, true)
-            : lane);
+        label, branch.goesBack() ? new LaneView(lane.rows(), NO_LINK, ending, true) : lane);
   }
 
   /** Says what happens once the steps in an outcome's lane are done. */

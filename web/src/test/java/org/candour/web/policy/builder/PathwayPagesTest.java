@@ -18,18 +18,17 @@ import org.candour.config.BundledFrameworks;
 import org.candour.config.UploadContext;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.StepPlace;
-import org.candour.config.tree.PolicyPath;
-import org.candour.engine.progress.ReviewOutcome;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.pathway.PathwayGraph;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.CasePageFixture;
 import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
@@ -130,12 +129,22 @@ class PathwayPagesTest {
     }
     ReviewType first = framework.caseTypes().get(0);
     ReviewType deciding =
-        framework.caseTypes().stream().filter(type -> !ReviewOutcome.mainDecisions(type).isEmpty()).findFirst().orElseThrow();
-    form(draft, PolicyPath.ofStep(deciding, ReviewOutcome.mainDecisions(deciding).get(0).id()) + ".options");
+        framework.caseTypes().stream()
+            .filter(type -> !ReviewOutcome.mainDecisions(type).isEmpty())
+            .findFirst()
+            .orElseThrow();
+    form(
+        draft,
+        PolicyPath.ofStep(deciding, ReviewOutcome.mainDecisions(deciding).get(0).id())
+            + ".options");
     PolicyPath steps = PolicyPath.of(PathwayGraph.stepsPath(first));
     StepPlace start = StepPlace.chosen(draft.read().text().orElseThrow(), steps, name -> List.of());
-    FormFlow types = FormFlow.of(state -> BuilderPageFactory.typePage(draft, steps.text(), start, state.data()));
-    assertThat(valid(TestPageRenderer.html(types.show(FormData.empty()))).select("[name=type]").eachAttr("value"))
+    FormFlow types =
+        FormFlow.of(state -> BuilderPageFactory.typePage(draft, steps.text(), start, state.data()));
+    assertThat(
+            valid(TestPageRenderer.html(types.show(FormData.empty())))
+                .select("[name=type]")
+                .eachAttr("value"))
         .contains("TASK")
         .doesNotContain("PUBLISH");
     Stream.of(".steps", ".tests", ".referral.asks")
