@@ -13,7 +13,6 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyIdGenerator;
 import org.candour.config.form.SectionNames;
-import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
@@ -297,7 +296,7 @@ public final class OutcomesForm extends BuilderForm {
 
   @Override
   List<PolicyFieldError> objections(String edited) {
-    return IdleSettings.firstAdded(policy, edited, path.parent()).stream()
+    return place.idleSettingAdded(edited).stream()
         .map(finding -> new PolicyFieldError("", finding.message()))
         .toList();
   }

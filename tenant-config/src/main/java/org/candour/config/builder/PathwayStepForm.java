@@ -12,7 +12,6 @@ import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleForm;
 import org.candour.config.form.SectionNames;
 import org.candour.config.form.SharedRule;
-import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
@@ -306,7 +305,7 @@ public final class PathwayStepForm extends BuilderForm {
 
   @Override
   List<PolicyFieldError> objections(String edited) {
-    return IdleSettings.firstAdded(policy, edited, place.stepsPath).stream()
+    return place.idleSettingAdded(edited).stream()
         .map(
             finding ->
                 new PolicyFieldError(finding.deadline() ? "deadline" : AFTER, finding.message()))

@@ -4,12 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.ParsedDraft;
 import org.candour.config.form.PolicyFormSubmission;
+import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepType;
 import org.candour.config.review.StatutorySteps;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -57,10 +61,29 @@ public final class StepPlace {
 
   /** Returns the review type; empty if errors in the draft stop it being read. */
   Optional<ReviewType> review() {
-    return policy.framework().stream()
-        .flatMap(framework -> framework.pathways().stream())
+    return reviewIn(policy.framework());
+  }
+
+  private Optional<ReviewType> reviewIn(Optional<Framework> framework) {
+    return framework.stream()
+        .flatMap(read -> read.pathways().stream())
         .filter(review -> PathwayGraph.stepsPath(review).equals(stepsPath.text()))
         .findFirst();
+  }
+
+  /** Returns the first setting without effect that an edit adds to this pathway. */
+  Optional<IdleSettings.Finding> idleSettingAdded(String edited) {
+    List<IdleSettings.Finding> known = idleSettings(review()).toList();
+    return idleSettings(
+            reviewIn(ParsedDraft.of(edited, UploadContext.unknown()).lenientFramework()))
+        .filter(finding -> known.stream().noneMatch(finding::isLike))
+        .findFirst();
+  }
+
+  private static Stream<IdleSettings.Finding> idleSettings(Optional<ReviewType> review) {
+    return review.stream()
+        .flatMap(
+            type -> type.steps().stream().flatMap(step -> new IdleSettings(type, step).findings()));
   }
 
   boolean inReview() {

@@ -4,13 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.config.UploadContext;
-import org.candour.config.form.EditablePolicy;
-import org.candour.config.form.ParsedDraft;
 import org.candour.config.lint.UnreachableSteps;
-import org.candour.config.tree.PolicyPath;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
@@ -34,27 +29,9 @@ public record IdleSettings(ReviewType review, Step step) {
    */
   public record Finding(String step, boolean deadline, String message) {
     /** Returns whether both are about the same setting, however its steps are now named. */
-    private boolean isLike(Finding other) {
+    public boolean isLike(Finding other) {
       return step.equals(other.step) && deadline == other.deadline;
     }
-  }
-
-  /** Returns the first such setting that an edit adds to the steps at a path. */
-  public static Optional<Finding> firstAdded(
-      EditablePolicy before, String edited, PolicyPath steps) {
-    List<Finding> known = in(before.framework(), steps).toList();
-    return in(ParsedDraft.of(edited, UploadContext.unknown()).lenientFramework(), steps)
-        .filter(finding -> known.stream().noneMatch(finding::isLike))
-        .findFirst();
-  }
-
-  private static Stream<Finding> in(Optional<Framework> framework, PolicyPath steps) {
-    return framework.stream()
-        .flatMap(read -> read.pathways().stream())
-        .filter(review -> PathwayGraph.stepsPath(review).equals(steps.text()))
-        .flatMap(
-            review ->
-                review.steps().stream().flatMap(step -> new IdleSettings(review, step).findings()));
   }
 
   public Stream<Finding> findings() {
