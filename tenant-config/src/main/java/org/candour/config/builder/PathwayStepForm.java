@@ -1,6 +1,5 @@
 package org.candour.config.builder;
 
-import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +14,7 @@ import org.candour.config.form.SharedRule;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import org.candour.domain.rule.Sentence;
 
 /** Adds or changes a step: what every type has, around the {@link TypeInputs} of its own. */
