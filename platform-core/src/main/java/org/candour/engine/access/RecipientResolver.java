@@ -66,17 +66,19 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   }
 
   /**
-   * Returns the address in a referral, if the recipient is its referrer and no user stands for
-   * them.
+   * Returns the address in a referral that someone else entered, if the recipient is its referrer.
    */
   public Optional<String> referrerAddress(Owner recipient) {
     return openings()
-        .filter(
-            opening ->
-                recipient instanceof Owner.WhoeverReferred
-                    && referrers(opening).findAny().isEmpty())
+        .filter(opening -> recipient instanceof Owner.WhoeverReferred && !isOwnReferral(opening))
         .flatMap(opening -> Referrer.detail(opening.event().answers(), Referrer.EMAIL).stream())
         .findFirst();
+  }
+
+  private boolean isOwnReferral(KnownEntry opening) {
+    Authority authority = authority();
+    PersonId person = opening.entry().metadata().by().person();
+    return authority.represents(person, agencyOf(opening)) && !authority.isBusinessUnit(person);
   }
 
   /** Returns the opening of the review, after those of any that it replaced. */
@@ -207,10 +209,8 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     if (agency.isEmpty() && !review.type().isMatter()) {
       return Stream.empty(); // an unlisted organisation has no users
     }
-    Authority authority = authority();
-    PersonId person = opening.entry().metadata().by().person();
-    return authority.represents(person, agency) && !authority.isBusinessUnit(person)
-        ? Stream.of(person)
+    return isOwnReferral(opening)
+        ? Stream.of(opening.entry().metadata().by().person())
         : representatives(agency);
   }
 

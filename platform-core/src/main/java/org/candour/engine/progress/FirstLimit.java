@@ -74,6 +74,19 @@ public record FirstLimit(
     return Plural.count(count, unit.name().toLowerCase(Locale.ROOT).replace('_', ' '));
   }
 
+  /** Whether a type's limit runs only from another of its steps, and so may start at any time. */
+  public static boolean runsFromAnotherStep(ReviewType type) {
+    return stepsOf(type).stream()
+        .flatMap(step -> step.limits().stream())
+        .filter(limit -> !limit.target())
+        .flatMap(limit -> limit.shape().anchors().stream())
+        .flatMap(DeadlineAnchor::parts)
+        .allMatch(
+            anchor ->
+                anchor instanceof DeadlineAnchor.StepMet
+                    || anchor instanceof DeadlineAnchor.Request);
+  }
+
   /** Returns the steps that must be completed within a type's limit. */
   public static List<Step> stepsOf(ReviewType type) {
     return PathwayOutline.of(type).measured().steps();

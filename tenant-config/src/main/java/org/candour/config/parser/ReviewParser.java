@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.pathway.MandatoryCriteria;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReferralWarning;
@@ -37,20 +39,26 @@ public final class ReviewParser {
     StepParser step = new StepParser(context, steps, StepLabelParser.ofReview(context, section));
     MatterParser matters = new MatterParser(context, steps);
     Optional<MatterType> matter = matters.matter(section, rule);
+    String name = section.text("name");
+    String concept = section.text("concept");
+    Optional<Criterion> cases = criteria.parseOptional(section, "for");
+    List<WeightedCriterion> tests = List.copyOf(section.subsections("tests", this::test).values());
     return new ReviewType(
         section.id(),
-        section.text("name"),
-        section.text("concept"),
+        name,
+        concept,
         rule,
-        criteria.parseOptional(section, "for"),
-        List.copyOf(section.subsections("tests", this::test).values()),
+        cases,
+        tests,
         section
             .required("referral")
             .map(n -> YamlSection.read(n, context.frameworkErrors(), this::referral))
             .map(referral -> matter.map(type -> matters.opening(referral, type)).orElse(referral))
             .orElse(
                 new ReviewType.Referral(rule, List.of(), Set.of(), List.of(), Optional.empty())),
-        List.copyOf(section.subsections("steps", step::step).values()),
+        section.subsections("steps", step::step).values().stream()
+            .map(parsed -> MandatoryCriteria.applyTo(parsed, tests))
+            .toList(),
         List.copyOf(section.subsections("prohibits", s -> prohibition(s, steps)).values()),
         section
             .optionalText("until")

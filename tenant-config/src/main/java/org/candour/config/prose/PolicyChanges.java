@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.prose.Glossary.Term;
 import org.candour.domain.rule.Plural;
@@ -145,8 +146,10 @@ public record PolicyChanges(List<Changed> all) {
 
   /** Diffs two policies, part by part in the order of the newer one. Removals come last. */
   public static PolicyChanges between(PlainPolicy oldPolicy, PlainPolicy newPolicy) {
-    List<DiffItem> before = flatten(oldPolicy);
-    List<DiffItem> now = flatten(newPolicy);
+    List<DiffItem> wholeBefore = flatten(oldPolicy);
+    List<DiffItem> wholeNow = flatten(newPolicy);
+    List<DiffItem> before = differing(wholeBefore, wholeNow);
+    List<DiffItem> now = differing(wholeNow, wholeBefore);
     List<DiffItem> gone = without(before, now);
     Map<DiffItem, Optional<DiffItem>> changed = new LinkedHashMap<>();
     for (DiffItem diffItem : without(now, before)) {
@@ -162,7 +165,7 @@ public record PolicyChanges(List<Changed> all) {
           return other;
         });
     Map<String, List<Changed>> parts = new LinkedHashMap<>();
-    Stream.concat(now.stream(), before.stream())
+    Stream.concat(wholeNow.stream(), wholeBefore.stream())
         .forEach(diffItem -> parts.putIfAbsent(diffItem.part(), new ArrayList<>()));
     changed.forEach((diffItem, old) -> add(parts, diffItem, changed(diffItem, old)));
     gone.forEach(diffItem -> add(parts, diffItem, of(diffItem, diffItem.lines(), List.of())));
@@ -256,6 +259,18 @@ public record PolicyChanges(List<Changed> all) {
         diffItem.at(),
         was,
         is);
+  }
+
+  /**
+   * Most edits move no sentence, and comparing each with its own place is quicker than hashing it.
+   */
+  private static List<DiffItem> differing(List<DiffItem> items, List<DiffItem> others) {
+    return items.size() != others.size()
+        ? items
+        : IntStream.range(0, items.size())
+            .filter(at -> !items.get(at).equals(others.get(at)))
+            .mapToObj(items::get)
+            .toList();
   }
 
   private static List<DiffItem> flatten(PlainPolicy policy) {

@@ -243,6 +243,7 @@ final class ChangeFinder {
               Risk.ADDITION,
               in(at) + "new " + kind + " “" + name(is, id) + "”" + describeNew(path),
               true);
+          listContents(path);
         }
       } else if (!is.exists()) {
         add(path, Risk.REMOVAL, in(at) + kind + " “" + name(was, id) + "” is removed", true);
@@ -282,6 +283,19 @@ final class ChangeFinder {
         && (step.has("reports on actions") || step.get("for each").is("completed action"))
         && after.at(added.parent()).children().stream()
             .anyMatch(plan -> plan.get("makes").is("actions") && !before.has(plan.path()));
+  }
+
+  /** Lists what an approver needs to know of a new type of review, decision or panel. */
+  private void listContents(PolicyPath added) {
+    for (String key : List.of("tests", "steps", "options", "agenda")) {
+      PolicyNode members = after.at(added.child(key));
+      if (members.isMapping()) {
+        compareMembers(
+            added.child(key), MEMBERS.getOrDefault(key, ""), PolicyNode.MISSING, members);
+      }
+    }
+    inSentences(added, List.of("quorum"))
+        .ifPresent(quorum -> add(added, Risk.ADDITION, in(added) + quorum, false));
   }
 
   private String name(PolicyNode member, String id) {
@@ -423,13 +437,19 @@ final class ChangeFinder {
   }
 
   private Optional<String> inSentences(PolicyPath at, List<String> keys) {
-    List<String> lines =
+    List<PolicyChanges.Changed> changes =
         comparison.sentences().stream()
             .filter(change -> !change.topic().equals(PolicyChanges.THE_RULE))
             .filter(
                 change ->
                     keys.stream()
                         .anyMatch(key -> PolicyPath.of(change.at()).isWithin(at.child(key))))
+            .toList();
+    // A new sentence says what was set. Those that change beside it only follow from it.
+    boolean anyNew = changes.stream().anyMatch(change -> change.was().isEmpty());
+    List<String> lines =
+        changes.stream()
+            .filter(change -> !anyNew || change.was().isEmpty())
             .map(ChangeFinder::describe)
             .distinct()
             .limit(2)

@@ -21,7 +21,12 @@ import org.candour.config.published.YamlPolicyTexts;
 import org.candour.config.repair.DraftExampleRunner;
 import org.candour.config.repair.ExampleChanges;
 import org.candour.config.repair.ExampleRepair;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.Offer;
 import org.candour.engine.dryrun.CaseDifference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -273,5 +278,66 @@ class DraftReviewTest {
 
     assertThat(runner.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
     assertThat(runner.failing()).extracting(ExampleResult::summary).isEmpty();
+  }
+
+  @Test
+  void aNewTypeOfReviewIsListedStepByStepAndItsMandatoryCriterionWarns() {
+    Map<String, Object> decision =
+        Map.of(
+            "decision",
+            "Decide locally",
+            "who",
+            "business-manager",
+            "rule",
+            "NA-C-02",
+            "within",
+            "30 days",
+            "of",
+            "referral",
+            "if they disagree",
+            "not set",
+            "options",
+            Map.of(
+                "none",
+                Map.of("name", "No review", "counts as", "no-further-action"),
+                "other",
+                Map.of("name", "Audit", "counts as", "other-action")));
+    Map<String, Object> test =
+        Map.of("name", "A death", "rule", "NA-C-02", "strength", "mandatory", "fact", "died");
+    String draft =
+        put(
+            TEMPLATE.text(),
+            "reviews.local",
+            Map.of(
+                "name",
+                "Local review",
+                "concept",
+                "learning review",
+                "rule",
+                "NA-C-02",
+                "tests",
+                Map.of("death", test),
+                "referral",
+                Map.of("rule", "NA-C-02", "facts", List.of("died")),
+                "steps",
+                Map.of("decide", decision)));
+
+    assertThat(Drafts.parsed(draft).frameworkErrors()).isEmpty();
+    assertThat(String.join("\n", lines(compare(TEMPLATE.text(), draft))))
+        .contains(
+            "criterion “A death”", "step “Decide locally”", "due 30 days", "outcome “No review”");
+    Step.Decision decide =
+        (Step.Decision)
+            Drafts.parsed(draft)
+                .framework()
+                .orElseThrow()
+                .pathway("local")
+                .orElseThrow()
+                .step("decide")
+                .orElseThrow();
+    assertThat(new DecisionOptions(new Facts(Map.of("died", new Value.YesNo(true)))).of(decide))
+        .filteredOn(choice -> choice.toString().contains("will be flagged"))
+        .extracting(Offer.Choice::id)
+        .containsExactly("none");
   }
 }

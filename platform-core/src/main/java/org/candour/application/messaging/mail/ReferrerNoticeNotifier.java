@@ -20,9 +20,9 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.people.WorkEmailAddress;
 
 /**
- * Emails a notice to a referrer who has no account, at the address in the referral. That address is
- * unverified, so the email does not identify the case. The outbox holds rows for users only, so the
- * row belongs to the sender.
+ * Emails a notice to a referrer who did not sign in to refer, at the address in the referral. That
+ * address is unverified, so the email does not identify the case. The outbox holds rows for users
+ * only, so the row belongs to the sender.
  */
 record ReferrerNoticeNotifier(MailEnqueuer context) {
   /** No review's id has a colon in it. */

@@ -156,8 +156,22 @@ public record PolicyWords(Figures figures) {
             Plural.choose(rows.size(), noun, noun + "s"),
             work,
             common(rows, review -> review.limit().orElseThrow().lengthText())
+                .filter(
+                    length ->
+                        rows.stream().map(CountedRow::review).noneMatch(this::runsFromAnotherStep))
                 .map("within "::concat)
                 .orElse("on time")));
+  }
+
+  /** "Within 30 days" would be read as counting from the referral. */
+  private boolean runsFromAnotherStep(ReviewSummary review) {
+    return review.limit().orElseThrow().start().isAfter(review.received())
+        && figures
+            .fullReviews()
+            .framework()
+            .pathway(review.type())
+            .filter(FirstLimit::runsFromAnotherStep)
+            .isPresent();
   }
 
   /** Returns the referrals of any period that were still outstanding after their first limit. */
