@@ -34,9 +34,4 @@ final class DraftExamples {
         + "\nexamples:\n"
         + String.join("", examples.values().stream().filter(kept::contains).toList());
   }
-
-  /** The same with a wrong due date, so that the checks page offers a fix. */
-  static String failing(String yaml) {
-    return DUE_DATE.matcher(shortened(yaml)).replaceFirst("$12026-01-05$2");
-  }
 }

@@ -316,6 +316,9 @@ final class OwnTenantCrawl {
     if (route.equals("/p/{partnership}/scrutiny/samples")) {
       return redirected("/history/removal$", "/scrutiny/samples");
     }
+    if (route.endsWith("/policy/draft/checks")) {
+      return redirected("/draft/merge$", "/draft/checks");
+    }
     if (route.endsWith("/lost-work")) {
       return redirected("/history/removal$", "/lost-work");
     }

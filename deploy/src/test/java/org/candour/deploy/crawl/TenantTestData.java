@@ -607,8 +607,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       JsonNode open = post(unit, base + "/drafts", "{}");
       String draft = base + "/drafts/" + open.at("/draft/draft").asText();
       write(unit, draft + "/text", open.path("text").asText() + "\n# A note.\n", 1);
-      write(unit, draft + "/examples", DraftExamples.failing(open.path("examples").asText()), 2);
-      runExamples(unit, base.replace("/api/partnerships/", "/p/") + "/policy/draft/checks");
+      write(unit, draft + "/examples", DraftExamples.shortened(open.path("examples").asText()), 2);
     }
     for (JsonNode draft : get(unit, base + "/drafts").path("drafts")) {
       if (draft.path("state").asText().equals("open")) {
@@ -642,6 +641,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("draft/build:precedes", "");
     all.put("at", "changes");
     all.put("draft/part:at", "name");
+    all.put("draft/removal:at", "words.case reference");
     all.put("q", "days");
     all.put("saved", "2");
     all.put("add", "");
@@ -650,13 +650,6 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   static void write(CrawlUser unit, String path, String yaml, int revision) {
     Map<String, String> made = Map.of("If-Match", "\"" + revision + "\"");
     sent(unit, new CrawlRequest("", "PUT", path, "application/yaml", yaml, made));
-  }
-
-  /** The first request for the page starts the examples, and a later one shows their results. */
-  private static void runExamples(CrawlUser unit, String page) {
-    CrawlRequest checks = new CrawlRequest("", "GET", page, "", "", Map.of());
-    Polling.until(
-        "the examples have run", () -> !unit.send(checks).contains("examples are running"));
   }
 
   /**

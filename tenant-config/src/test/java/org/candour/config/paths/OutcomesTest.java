@@ -134,6 +134,7 @@ class OutcomesTest {
     assertThat(
             read(SOUND.replace("Written up,", "Written up, done by opening: appraisal,"))
                 .frameworkErrors())
+        .filteredOn(error -> error.kind() == FrameworkError.Kind.CANNOT_START)
         .extracting(FrameworkError::message)
         .contains("“Appraisal” cannot start “Thematic”, because that leads back to it.");
   }
