@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * Derives an instruction from the name of a step that has no {@code task}. Older frameworks name a
  * step as a finished event, which in a task list reads as if it had been done.
  */
-final class TaskNames {
+public final class TaskNames {
   private static final String WHETHER = "Whether ";
 
   private static final Map<String, String> VERBS =
@@ -29,7 +29,7 @@ final class TaskNames {
   private TaskNames() {}
 
   /** Turns "Report sent to the panel" into "Send report to the panel", if it safely can. */
-  static String of(String name) {
+  public static String of(String name) {
     if (name.startsWith(WHETHER)) {
       return "Decide whether " + name.substring(WHETHER.length());
     }

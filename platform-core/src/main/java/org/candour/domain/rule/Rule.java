@@ -37,6 +37,11 @@ public record Rule(
     this(id, text, level, cites, assumed, Optional.empty());
   }
 
+  /** Returns a copy with another rule's level, which the same people may override. */
+  public Rule enforcedAs(Rule other) {
+    return new Rule(id, text, other.level, cites, assumed, other.setAside, national, departure);
+  }
+
   /** Returns a copy with another enforcement level. */
   public Rule at(Enforcement other) {
     return new Rule(id, text, other, cites, assumed, setAside, national, departure);

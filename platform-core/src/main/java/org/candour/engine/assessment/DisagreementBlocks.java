@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
@@ -73,12 +74,14 @@ public final class DisagreementBlocks {
    * Returns every reason why a step may not have this outcome, whether a disagreement or a
    * prohibition of the review.
    */
-  public List<Reason> againstOutcome(ReviewStatus review, StepStatus step, String outcome) {
+  public List<Reason> againstOutcome(
+      Framework framework, ReviewStatus review, StepStatus step, String outcome) {
     Prohibitions forbidden = new Prohibitions(review.type(), facts);
     Optional<String> to = Optional.of(outcome);
     return Stream.of(
             against(review.review(), step, to),
             new RuledOutOptions(review).against(step.step(), outcome),
+            new RuledOutOptions(review).startingExcluded(step.step(), outcome, framework, facts),
             forbidden.against(step.step(), to),
             forbidden.notKnown(step.step(), to))
         .flatMap(List::stream)

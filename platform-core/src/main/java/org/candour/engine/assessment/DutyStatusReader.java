@@ -65,9 +65,16 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
         : Optional.empty();
   }
 
+  /** A deferral does not undo the booking. The decision gets its own task to book the next one. */
   private Optional<StepStatus> byBooking(Step.Obligation step) {
     return step.completedBy(MeetingTask.Kind.BOOKING)
-        .flatMap(review::firstBooking)
+        .flatMap(
+            decision ->
+                review
+                    .beforeDeferral(decision)
+                    .filter(earlier -> review.reopenedAt(step.id()) == 0)
+                    .flatMap(earlier -> earlier.firstBooking(decision))
+                    .or(() -> review.firstBooking(decision)))
         .map(booking -> StepStatus.met(step, booking, "done", "Meeting booked"));
   }
 

@@ -2,12 +2,19 @@ package org.candour.engine.assessment;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepBranches;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus.State;
 
-/** Finds the options that an endorser ruled out when sending a decision back. */
+/**
+ * Finds the options that an endorser has ruled out, or that lead to a task that nobody could do.
+ */
 record RuledOutOptions(ReviewStatus review) {
 
   List<Reason> against(Step decision, String option) {
@@ -19,6 +26,30 @@ record RuledOutOptions(ReviewStatus review) {
                     && endorsement.of().equals(decision.id()))
         .filter(answer -> given(answer).filter(o -> o.rulesOut().contains(option)).isPresent())
         .map(answer -> reason(decision, answer))
+        .toList();
+  }
+
+  /** Says so if an option starts a type of review that could not be opened in this case. */
+  List<Reason> startingExcluded(Step decision, String option, Framework framework, Facts facts) {
+    return review.type().steps().stream()
+        .filter(step -> step.opens().isPresent() && step.guard().onlyWhen().isEmpty())
+        .filter(
+            step ->
+                StepBranches.in(review.type())
+                    .of(step.id())
+                    .getOrDefault(decision.id(), Set.of())
+                    .contains(option))
+        .flatMap(step -> step.opens().map(framework.reviews()::get).stream())
+        .filter(next -> next.rule().level() == Enforcement.REFUSE && next.excludes(facts))
+        .map(
+            next ->
+                Reason.of(
+                        next.rule(),
+                        "option",
+                        "This outcome starts “%s”, which is not for this case, because %s."
+                            .formatted(
+                                next.name(), next.onlyWhen().orElseThrow().evaluate(facts).why()))
+                    .withRemedy("Select a different option, or check the case details."))
         .toList();
   }
 

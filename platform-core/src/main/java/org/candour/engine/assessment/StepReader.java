@@ -641,6 +641,10 @@ public final class StepReader {
     // Even a weakly enforced rule fixes the order, so skipping ahead requires a reason.
     boolean weak = step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0;
     Rule rule = weak ? step.rule().at(Enforcement.REFUSE_UNLESS_REASON) : step.rule();
+    if (rule.national() && any.stream().noneMatch(awaited -> awaited.step().rule().national())) {
+      // No national rule asks for a local step.
+      rule = first.step().rule().enforcedAs(rule);
+    }
     return Reason.of(rule, message).withRemedy("Record " + names + " first.");
   }
 

@@ -138,9 +138,10 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
   }
 
   /** Adds the reasons that block some of the offer's options. */
-  private static Offer blocked(
+  private Offer blocked(
       ReviewStatus review, StepStatus step, Offer offer, DisagreementBlocks blocks) {
-    return offer.refusing(option -> blocks.againstOutcome(review, step, option.id()));
+    Framework framework = caseFile.frameworks().version(review.version()).orElseThrow();
+    return offer.refusing(option -> blocks.againstOutcome(framework, review, step, option.id()));
   }
 
   /** A review cannot be read without its framework version, but the store never loses one. */

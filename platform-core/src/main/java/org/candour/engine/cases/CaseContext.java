@@ -300,7 +300,7 @@ record CaseContext(
             reviewStatus ->
                 result.addViolation(
                     new DisagreementBlocks(assessment.reviews(), assessment.facts())
-                        .againstOutcome(reviewStatus, step, outcome)));
+                        .againstOutcome(framework, reviewStatus, step, outcome)));
   }
 
   /** Checks that the step is available now, and whether it is early or late. */

@@ -372,16 +372,39 @@ class CaseTasksTest {
     c.by("member").does(c.returned("returns", "force", "nil"));
   }
 
-  @Test
-  void a_duty_to_book_a_meeting_goes_once_the_decision_is_made() {
+  private void referWithBookingDuty() {
     c =
         unseated(
-                FRAMEWORK.replace(
-                    "collate: {",
-                    "book: { duty: Date set, task: Set a date, done by booking: decide, who: manager, rule: NS-G-01 }\n      collate: {"))
+                FRAMEWORK
+                    .replace(
+                        "target: 6 weeks\n        of: referral\n        options: {",
+                        "of: referral\n        options: { defer: { name: Defer, reopens: decide },")
+                    .replace(
+                        "collate: {",
+                        "book: { duty: Date set, task: Set a date, done by booking: decide, who: manager, rule: NS-G-01 }\n      collate: {"))
             .seat("member", "force", "panel", "police")
             .by("manager")
             .refers("appraisal", "council", Map.of(), Map.of());
+  }
+
+  @Test
+  void a_deferral_leaves_the_first_booking_done_and_asks_for_another_meeting() {
+    referWithBookingDuty();
+    request();
+    book("2026-03-02");
+    c.reporting("2026-03-02")
+        .does(
+            c.decides(
+                "panel", c.meeting("panel", "decide", "member"), "decide", "defer", Map.of()));
+
+    assertThat(names("manager"))
+        .contains("Book the meeting for the decision")
+        .doesNotContain("Set a date");
+  }
+
+  @Test
+  void a_duty_to_book_a_meeting_goes_once_the_decision_is_made() {
+    referWithBookingDuty();
     assertThat(names("manager")).contains("Set a date");
 
     decide();

@@ -130,6 +130,18 @@ class OutcomesTest {
   }
 
   @Test
+  void an_outcome_cannot_start_a_review_that_is_not_for_the_case() {
+    CaseDriver c =
+        gathered(
+            "facts: { died: { name: They died, takes: yes or no, personal: no } }\n"
+                + SOUND.replace("name: Thematic\n", "name: Thematic\n    for: { fact: died }\n"));
+    c.does(new ReviewEvent.FactsRecorded(Map.of("died", CaseDriver.no())));
+
+    assertThat(c.refused(c.decides("decide", "start", Map.of())))
+        .contains("starts “Thematic”, which is not for this case");
+  }
+
+  @Test
   void two_reviews_cannot_start_each_other() {
     assertThat(
             read(SOUND.replace("Written up,", "Written up, done by opening: appraisal,"))
