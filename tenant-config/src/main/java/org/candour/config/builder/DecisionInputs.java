@@ -109,6 +109,11 @@ final class DecisionInputs extends TypeInputs {
       changed.open("options").set(GO_AHEAD, "Go ahead").set("stop", "Do not go ahead");
     }
     if (isNew()) {
+      place.returnsBeside(type).stream()
+          .filter(id -> !place.isStatutory(id))
+          .filter(id -> !document.order(path.parent()).leadingTo(path.key()).contains(id))
+          .forEach(
+              id -> document.open(path.parent().child(id)).putIfAbsent("needed until", path.key()));
       boolean approval = type == StepType.APPROVAL;
       String wording = approval ? "Why is it being sent back?" : "Reasons for the decision";
       ask(entries, document, path, "reasons", wording, "text")

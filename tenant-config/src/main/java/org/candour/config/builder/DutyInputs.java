@@ -202,7 +202,7 @@ final class DutyInputs extends TypeInputs {
   }
 
   private static PolicyNode addAfter(PolicyDocument document, PolicyPath plan, String name) {
-    PolicyNode added = PolicyNode.empty().set("duty", name);
+    PolicyNode added = StepOrder.setName(PolicyNode.empty(), "duty", name);
     added.putAll(document.open(plan).only(List.of("who", "rule", "stage", "even when closed")));
     return document.open(plan.parent().child(document.add(plan.parent(), name, added)));
   }

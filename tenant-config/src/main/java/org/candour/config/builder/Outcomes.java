@@ -137,6 +137,11 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
           : Optional.of(
               "No step follows this decision yet. Select “End this review” for now, then + under the outcome");
     }
+    if (place.typeOf(decision) == StepType.SIGN_OFF
+        && others(option, Next.GO_ON).findAny().isPresent()) {
+      return Optional.of(
+          "This outcome would still sign off the document. Have it go on or go back, or add a decision that can end the review");
+    }
     // A step that already follows an ending is meant to follow every outcome.
     boolean forAll = others(option, Next.END).findAny().isPresent();
     return detach(
@@ -208,10 +213,11 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
     Optional<PolicyNode> existing = opening(option);
     if (existing.isPresent()) {
       PolicyDocument.reword(existing.get(), owed(existing.get().text("duty")), owed(name));
-      existing.get().remove("task", "done").set("duty", name).set(OPENS, review);
+      StepOrder.setName(existing.get().remove("task", "done"), "duty", name).set(OPENS, review);
       return;
     }
-    PolicyNode task = PolicyNode.empty().set("duty", name).set("who", place.businessUnit());
+    PolicyNode task =
+        StepOrder.setName(PolicyNode.empty(), "duty", name).set("who", place.businessUnit());
     Stream<String> approvals =
         order.steps().keys().stream()
             .filter(step -> order.steps().get(step).text("on").equals(decision))

@@ -109,7 +109,8 @@ public final class PathwayStepForm extends BuilderForm {
     values.put(WHO, id.isEmpty() ? place.businessUnit() : step.text(WHO));
     values.put("who-type", "posts");
     values.tick(NO_MEETING, step.text("without a meeting").equals("yes"));
-    values.putAll(AFTER, id.isEmpty() ? place.after : StepOrder.links(step, StepOrder.AFTER));
+    values.putAll(
+        AFTER, id.isEmpty() ? place.awaitedBy(type) : StepOrder.links(step, StepOrder.AFTER));
     values.putAll(BEFORE, place.waitingFor(type));
     values.put(ESCALATION, step.findText("if they disagree").orElse(PanelForm.NOT_SET));
     values.put(GUIDANCE, String.join("\n", step.texts(GUIDANCE)));
@@ -119,7 +120,8 @@ public final class PathwayStepForm extends BuilderForm {
     if (id.isEmpty() && otherNames().contains(values.text(NAME))) {
       values.put(NAME, "");
     }
-    String above = place.after.stream().map(StepOrder::stepOf).findFirst().orElse("referral");
+    String above =
+        place.awaitedBy(type).stream().map(StepOrder::stepOf).findFirst().orElse("referral");
     deadline.fill(values, type == StepType.ASK_AGENCIES ? DeadlineInputs.REQUEST : above);
     reminders.fill(values);
   }
@@ -181,7 +183,9 @@ public final class PathwayStepForm extends BuilderForm {
                   Widget.BOXES,
                   BEFORE,
                   "Which steps must wait for this one?",
-                  order.stepsExcept(id))
+                  order.stepsExcept(id).stream()
+                      .filter(other -> place.canWait(other.value()))
+                      .toList())
               .withHint(
                   "Other steps run in parallel with it. Making a statutory step wait weakens a national rule, and needs a reason."));
     }
@@ -231,7 +235,7 @@ public final class PathwayStepForm extends BuilderForm {
     PolicyPath path = place.stepsPath.child(stepId);
     PolicyNode changed = document.open(path);
     if (id.isEmpty() || entries.changed(NAME)) {
-      changed.set(step.has("task") ? "task" : type.key(), name);
+      StepOrder.setName(changed, type.key(), name);
     }
     changed.set(WHO, owner(entries, document));
     if (id.isEmpty() || entries.changed(AFTER)) {

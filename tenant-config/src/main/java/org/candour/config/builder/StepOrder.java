@@ -3,6 +3,7 @@ package org.candour.config.builder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.pathway.StepBranches;
 import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.TaskNames;
 
 /**
  * The order of the steps in a review type. A link is written as a step id, or as {@code
@@ -75,6 +77,14 @@ record StepOrder(PolicyNode steps) {
     return steps.get(id).has("task") ? steps.get(id).text("task") : SectionNames.nameOf(steps, id);
   }
 
+  /** Names a step, so that task lists show the author's words and do not guess an instruction. */
+  static PolicyNode setName(PolicyNode step, String key, String name) {
+    if (step.has("task")) {
+      return step.set("task", name);
+    }
+    return step.set(key, name).set("task", TaskNames.of(name).equals(name) ? "" : name);
+  }
+
   String quoted(String id) {
     return "“" + name(id) + "”";
   }
@@ -91,9 +101,19 @@ record StepOrder(PolicyNode steps) {
     }
   }
 
-  /** Makes a step wait for an earlier one, unless it always does. */
+  /** Returns whether two steps need different outcomes of one step, so that no case has both. */
+  boolean excludes(String id, String other) {
+    Map<String, Set<String>> own = branchesOf(id);
+    return branchesOf(other).entrySet().stream()
+        .anyMatch(
+            branch ->
+                Collections.disjoint(
+                    branch.getValue(), own.getOrDefault(branch.getKey(), branch.getValue())));
+  }
+
+  /** Makes a step wait for an earlier one, unless it always does or no case has both. */
   void require(String id, String earlier) {
-    if (!awaitedBy(id).contains(earlier)) {
+    if (!awaitedBy(id).contains(earlier) && !excludes(id, earlier)) {
       List<String> links = links(steps.get(id), AFTER);
       links.add(earlier);
       setLinks(steps.get(id), AFTER, links);

@@ -16,6 +16,7 @@ import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Sentence;
@@ -216,6 +217,35 @@ public final class StepPlace {
     return works ? Optional.empty() : Optional.of(why);
   }
 
+  /** A step that opening the case starts or completes cannot wait for another. */
+  boolean canWait(String id) {
+    return review()
+            .flatMap(ScrutinyRules::reportStep)
+            .filter(step -> step.id().equals(id))
+            .isEmpty()
+        && !has(
+            step ->
+                step.id().equals(id) && step instanceof Step.Obligation duty && duty.byReferral());
+  }
+
+  /** Returns the agencies' returns just above, which a new decision runs beside. */
+  List<String> returnsBeside(StepType type) {
+    return after.stream()
+        .filter(id -> type == StepType.DECISION && typeOf(id) == StepType.ASK_AGENCIES)
+        .filter(id -> order.alternatives(id).isEmpty())
+        .filter(id -> !order.steps().get(id).has("only who answered"))
+        .toList();
+  }
+
+  /** Returns what a new step waits for. One silent agency must not be able to block a decision. */
+  List<String> awaitedBy(StepType type) {
+    List<String> returns = returnsBeside(type);
+    return after.stream()
+        .flatMap(link -> returns.contains(link) ? order.needed(link).stream() : Stream.of(link))
+        .distinct()
+        .toList();
+  }
+
   /**
    * Returns the steps below that wait for a new one unless its author says otherwise. A statutory
    * step is held up only by a sign-off, or because it is one. A decision runs beside its returns.
@@ -225,6 +255,7 @@ public final class StepPlace {
         .filter(
             id -> type == StepType.SIGN_OFF || typeOf(id) == StepType.SIGN_OFF || !isStatutory(id))
         .filter(id -> type != StepType.ASK_AGENCIES || typeOf(id) != StepType.DECISION)
+        .filter(this::canWait)
         .toList();
   }
 }

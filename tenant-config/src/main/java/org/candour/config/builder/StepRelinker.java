@@ -72,7 +72,11 @@ final class StepRelinker {
           Stream.concat(order.needed(id).stream(), order.alternatives(id).stream())
               .map(StepOrder::stepOf)
               .anyMatch(notHeld::contains);
-      if (!follows || id.equals(approval) || notHeld.contains(id) || alwaysWaits(id, approval)) {
+      if (!follows
+          || id.equals(approval)
+          || notHeld.contains(id)
+          || alwaysWaits(id, approval)
+          || order.excludes(id, approval)) {
         continue;
       }
       List<String> alternatives = new ArrayList<>(order.alternatives(id));
@@ -172,7 +176,12 @@ final class StepRelinker {
   }
 
   private List<String> inherited(String id, String removed) {
-    return order.needed(removed).stream().filter(link -> !stepOf(link).equals(id)).toList();
+    Stream<String> answered =
+        StepOrder.links(steps.get(removed), "only who answered").stream().map(StepOrder::stepOf);
+    return Stream.concat(order.needed(removed).stream(), answered)
+        .distinct()
+        .filter(link -> !stepOf(link).equals(id))
+        .toList();
   }
 
   /**

@@ -9,6 +9,8 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepBranches;
@@ -60,9 +62,13 @@ public record IdleSettings(ReviewType review, Step step) {
     if (StepBranches.in(review).of(step.id()).containsValue(Set.of())) {
       return Optional.of(" cannot follow different outcomes of one step");
     }
-    Optional<String> goesOn = goesOnAfterNoAction();
-    if (goesOn.isPresent()) {
-      return goesOn;
+    if (lacksReviewer()) {
+      return Optional.of(
+          " would be needed in cases that have no reviewer to do it. Move it below the appointment, or give it to someone else");
+    }
+    Optional<String> tooSoon = goesOnAfterNoAction().or(this::publishesUnsigned);
+    if (tooSoon.isPresent()) {
+      return tooSoon;
     }
     return step.guard().after().stream()
         .filter(link -> !link.outcomes().isEmpty())
@@ -73,6 +79,48 @@ public record IdleSettings(ReviewType review, Step step) {
                     .flatMap(gate -> ofOutcomes(gate, link.outcomes()))
                     .stream())
         .findFirst();
+  }
+
+  private Optional<String> publishesUnsigned() {
+    return PublicationRules.of(step)
+        .flatMap(PublicationRules::document)
+        .flatMap(id -> ReviewDocument.find(review, id))
+        .stream()
+        .flatMap(document -> document.signOffs().stream())
+        .filter(signOff -> !review.precedes(signOff.id(), step.id()))
+        .filter(signOff -> StepBranches.in(review).canBothApply(signOff.id(), step.id()))
+        .findFirst()
+        .map(signOff -> " must come after " + quoted(signOff) + ", which signs off its document");
+  }
+
+  /** Whether it is a reviewer's step that follows an outcome after which none is appointed. */
+  private boolean lacksReviewer() {
+    List<Step> appointments =
+        review.steps().stream()
+            .filter(
+                other ->
+                    other instanceof Step.Obligation duty
+                        && step.owner() instanceof Owner.HolderOf role
+                        && duty.appoints().equals(Optional.of(role.post())))
+            .toList();
+    return !appointments.isEmpty()
+        && !step.isReplaced()
+        && review.steps().stream()
+            .anyMatch(
+                gate ->
+                    UnreachableSteps.outcomes(gate).stream()
+                        .filter(
+                            outcome ->
+                                !StepGraph.undoesItself(review, gate, outcome)
+                                    && !gate.effect(outcome).closes())
+                        .anyMatch(
+                            outcome ->
+                                StepGraph.follows(review, step, gate, outcome)
+                                    && appointments.stream()
+                                        .noneMatch(
+                                            appointment ->
+                                                StepGraph.follows(
+                                                    review, appointment, gate, outcome))));
   }
 
   private Optional<String> ofOutcomes(Step gate, Set<String> outcomes) {
@@ -128,6 +176,11 @@ public record IdleSettings(ReviewType review, Step step) {
   }
 
   private Optional<String> ofAnchor(DeadlineAnchor anchor) {
+    if (anchor instanceof DeadlineAnchor.Referral
+        && step instanceof Step.Obligation duty
+        && duty.byReferral()) {
+      return Optional.of("the referral completes it");
+    }
     if (anchor instanceof DeadlineAnchor.StepMet met) {
       return review
           .step(met.step())

@@ -96,21 +96,26 @@ public final class Author {
       String[] parts = field.split(": ", 2);
       typed.putAll(parts[0], List.of(parts[1].split("\\|", -1)));
     }
+    return submit(policy, path, typed);
+  }
+
+  static BuilderForm.Result submit(EditablePolicy policy, String path, FormValues typed) {
     BuilderForm form = BuilderForm.at(policy, path, typed).orElseThrow();
     FormValues opened = form.values();
     // A browser sends only the controls that are on the page.
-    List<String> shown =
-        form.inputs(opened).stream()
-            .flatMap(
-                group ->
-                    Stream.concat(
-                        group.rows().stream().flatMap(row -> row.inputs().stream()),
-                        group.inputs().stream()))
-            .flatMap(Author::names)
-            .toList();
+    List<String> shown = fields(form, opened).flatMap(Author::names).toList();
     return form.submit(
         name ->
             typed.asMap().getOrDefault(name, shown.contains(name) ? opened.all(name) : List.of()));
+  }
+
+  static Stream<FormField> fields(BuilderForm form, FormValues values) {
+    return form.inputs(values).stream()
+        .flatMap(
+            group ->
+                Stream.concat(
+                    group.rows().stream().flatMap(row -> row.inputs().stream()),
+                    group.inputs().stream()));
   }
 
   private static Stream<String> names(FormField field) {

@@ -1,10 +1,10 @@
 package org.candour.config.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -12,12 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.Sample;
+import org.candour.config.UploadContext;
 import org.candour.config.builder.RandomEditor.Edit;
 import org.candour.config.builder.RandomEditor.Kind;
 import org.candour.config.example.PlayedReview;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.ParsedDraft;
 import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.StepType;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PathwayLayout;
@@ -29,82 +32,143 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Makes random edits through the editor's forms, and plays the review after each. No step is
- * accepted before one that is drawn above it, every deadline can be missed, and every review can
- * end.
+ * Edits a review through the editor's forms, choosing from all that they offer, and plays it after
+ * each edit. No step is accepted before one that is drawn above it, every deadline can be missed,
+ * every outcome can be chosen, and every review can end. {@link RandomCases} checks each act.
  */
 @Tag("sampled")
 class EditorInvariantTest {
+  private static final String BLANK = "blank";
   private static final int MAX_TRIES = 4;
+
+  private final List<Edit> edits = new ArrayList<>();
+  private Random random = new Random(0);
+  private EditablePolicy policy;
+  private String type = BLANK;
 
   static Stream<Arguments> runs() {
     int first = Integer.getInteger("candour.editor.seed", 1);
     int seeds = Integer.getInteger("candour.editor.seeds", 1);
-    return Author.policies()
-        // Its review types are all in the whole template.
-        .filter(policy -> !policy.equals("templates/children"))
-        .sorted(Comparator.reverseOrder())
+    String only = ".*(" + System.getProperty("candour.editor.only", "") + ").*";
+    Stream<String> bundled =
+        Author.policies()
+            // Its review types are all in the whole template.
+            .filter(policy -> !policy.equals("templates/children"))
+            .flatMap(
+                policy ->
+                    new Author(policy)
+                        .framework().caseTypes().stream()
+                            .filter(type -> !type.steps().isEmpty() && type.until().isEmpty())
+                            .map(type -> policy + "/" + type.id()));
+    return Stream.concat(Stream.of(BLANK), bundled)
+        .filter(review -> review.matches(only))
+        .limit(Sample.size(1, Integer.MAX_VALUE))
         .flatMap(
-            policy ->
-                new Author(policy)
-                    .framework().caseTypes().stream()
-                        .filter(type -> !type.steps().isEmpty() && type.until().isEmpty())
-                        .filter(
-                            type ->
-                                (policy + "/" + type.id())
-                                    .matches(
-                                        ".*("
-                                            + System.getProperty("candour.editor.only", "")
-                                            + ").*"))
-                        .flatMap(
-                            type ->
-                                IntStream.range(first, first + seeds)
-                                    .mapToObj(seed -> Arguments.of(policy, type.id(), seed))))
-        .limit(Sample.size(seeds, Integer.MAX_VALUE));
+            review ->
+                IntStream.range(first, first + seeds).mapToObj(seed -> Arguments.of(review, seed)));
   }
 
-  @ParameterizedTest(name = "{0}, {1}, seed {2}")
-  @MethodSource("runs")
-  void the_engine_does_what_the_editor_shows(String resource, String type, int seed) {
-    Random random = new Random((resource + type).hashCode() + 7919L * seed);
-    EditablePolicy policy = new Author(resource).policy();
-    List<Edit> edits = new ArrayList<>();
-    List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
-    Collections.shuffle(kinds.subList(1, kinds.size()), random);
-    for (Kind kind : kinds) {
-      ReviewType before = policy.framework().orElseThrow().pathway(type).orElseThrow();
-      Optional<Edit> edit = Optional.empty();
-      for (int tries = 0; tries < MAX_TRIES && edit.isEmpty(); tries++) {
-        edit = new RandomEditor(random, policy, before).edit(kind, "Edit " + (edits.size() + 1));
-      }
-      if (edit.isPresent()) {
-        edits.add(edit.get());
-        policy = edit.get().result();
-        try {
-          check(before, edit.get(), new Random(random.nextLong()));
-        } catch (AssertionError difference) {
-          throw new AssertionError(
-              "%s, %s, seed %d: %s after %s"
-                  .formatted(
-                      resource, type, seed, difference.getMessage().replaceAll("\\s+", " "), edits),
-              difference);
-        }
-      }
+  private void start(String review, int seed) {
+    random = new Random(review.hashCode() + 7919L * seed);
+    type = review.substring(review.lastIndexOf('/') + 1);
+    if (!review.equals(BLANK)) {
+      policy = new Author(review.substring(0, review.lastIndexOf('/'))).policy();
+      return;
     }
-    assertThat(edits).hasSizeGreaterThan(3);
+    policy = Author.ofTemplate().withBlankReview("Blank").policy();
+    for (StepType step : StepType.values()) {
+      List<PathwayLayout.Position> offered =
+          editor().positions().stream().filter(plus -> editor().offers(plus, step)).toList();
+      assertThat(offered).as("places for %s after %s", step, edits).isNotEmpty();
+      keep(editor().add(offered.get(random.nextInt(offered.size())), step).orElseThrow());
+    }
   }
 
-  private static void check(ReviewType before, Edit edit, Random random) {
-    Framework framework = edit.result().framework().orElseThrow();
-    ReviewType review = framework.pathway(before.id()).orElseThrow();
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @MethodSource("runs")
+  void the_engine_does_what_the_editor_shows(String review, int seed) {
+    start(review, seed);
+    List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
+    kinds.addAll(Collections.nCopies(Sample.size(0, 3), Kind.OUTCOME));
+    kinds.addAll(Collections.nCopies(Sample.size(0, 2), Kind.ADD));
+    Collections.shuffle(kinds, random);
+    int built = edits.size();
+    for (Kind kind : kinds) {
+      Stream.generate(() -> editor().edit(kind))
+          .limit(MAX_TRIES)
+          .flatMap(Optional::stream)
+          .findFirst()
+          .ifPresent(this::keep);
+    }
+    assertThat(edits).hasSizeGreaterThan(built + 2);
+  }
+
+  /** A long bundled pathway gets one type at each place for each seed, and is not played. */
+  @Tag("long")
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @MethodSource("runs")
+  void a_type_that_is_offered_works_with_nothing_more_to_set(String review, int seed) {
+    start(review, seed);
+    List<StepType> types = new ArrayList<>(List.of(StepType.values()));
+    Collections.rotate(types, seed);
+    List<Executable> places = new ArrayList<>();
+    boolean inFull = review.equals(BLANK) || editor().positions().size() < 5;
+    for (PathwayLayout.Position plus : editor().positions()) {
+      Collections.rotate(types, 3);
+      types.stream()
+          .filter(step -> editor().offers(plus, step))
+          .limit(inFull ? types.size() : 1)
+          .forEach(
+              step ->
+                  places.add(
+                      () ->
+                          editor().add(plus, step).filter(edit -> inFull).ifPresent(this::check)));
+    }
+    assertThat(places).isNotEmpty();
+    assertAll(places);
+  }
+
+  private RandomEditor editor() {
+    return new RandomEditor(random, policy, type, "Note sent " + (edits.size() + 1));
+  }
+
+  private void keep(Edit edit) {
+    check(edit);
+    edits.add(edit);
+    policy = edit.result();
+  }
+
+  private void check(Edit edit) {
+    try {
+      check(policy.framework().orElseThrow().pathway(type).orElseThrow(), edit);
+    } catch (AssertionError difference) {
+      throw new AssertionError(
+          "%s at %s, after %s"
+              .formatted(difference.getMessage().replaceAll("\\s+", " "), edit, edits),
+          difference);
+    }
+  }
+
+  private void check(ReviewType before, Edit edit) {
+    ParsedDraft read = ParsedDraft.of(edit.result().yaml(), UploadContext.unknown());
+    assertThat(read.frameworkErrors()).isEmpty();
+    Framework framework = read.framework().orElseThrow();
+    ReviewType review = framework.pathway(type).orElseThrow();
     RandomCases cases = new RandomCases(random, framework, review);
     PathwayLayout layout = PathwayLayout.of(review);
-    if (edit.kind() != Kind.MOVE) {
+    checkOrderKept(before, review, edit.kind());
+    review.steps().stream()
+        .filter(step -> before.step(step.id()).isEmpty())
+        .forEach(
+            step ->
+                assertThat(step.taskName()).isEqualTo(step.labels().task().orElse(step.name())));
+    if (edit.kind() != Kind.MOVE && edit.kind() != Kind.OUTCOME) {
       checkBranchesKept(before, review);
     }
     cases.finish(
@@ -113,6 +177,7 @@ class EditorInvariantTest {
           checkDrawing(layout.main(), played, random);
           checkPromises(before, edit, played);
         });
+    review.step(edit.step()).ifPresent(step -> checkOutcomes(step, edit, cases));
     checkDeadlines(edit, cases);
     List<String> order = layout.steps().stream().map(Step::id).toList();
     for (String step : order) {
@@ -121,6 +186,41 @@ class EditorInvariantTest {
                   .filter(above -> review.precedes(step, above) && !review.precedes(above, step)))
           .as("drawn above %s, but waiting for it", step)
           .isEmpty();
+    }
+  }
+
+  /** The other steps stay in order in the text and, unless one was moved, in the pathway. */
+  private static void checkOrderKept(ReviewType before, ReviewType review, Kind kind) {
+    List<String> kept =
+        before.steps().stream().map(Step::id).filter(review.byId()::containsKey).toList();
+    assertThat(review.steps().stream().map(Step::id).filter(kept::contains).toList())
+        .isEqualTo(kept);
+    for (String first : kind == Kind.MOVE ? List.<String>of() : kept) {
+      assertThat(review.from(first))
+          .as("the steps from %s", first)
+          .containsAll(before.from(first).stream().filter(kept::contains).toList());
+    }
+  }
+
+  /** Each outcome that was just written does what its page said, and can be chosen. */
+  private static void checkOutcomes(Step step, Edit edit, RandomCases cases) {
+    String row = edit.typed().text(RandomEditor.ROW);
+    for (Option outcome : StepGraph.outcomes(step)) {
+      if (!row.isEmpty() && edit.typed().text(row + ".name").equals(outcome.label())) {
+        Outcomes.Next next =
+            Outcomes.Next.withField(edit.typed().text(row + ".next")).orElseThrow();
+        List<String> opened = cases.opened(step, outcome.id()).map(ReviewType::id).toList();
+        boolean asPromised =
+            switch (next) {
+              case BACK -> step.goesBack(outcome.id());
+              case START -> opened.contains(edit.typed().text(row + ".start"));
+              case GO_ON, END -> !step.goesBack(outcome.id());
+            };
+        assertThat(asPromised).as("%s is %s", outcome.id(), next).isTrue();
+        cases.choose(step, outcome.id());
+      } else if (edit.kind() == Kind.ADD && !(step instanceof Step.Obligation)) {
+        cases.choose(step, outcome.id());
+      }
     }
   }
 
@@ -163,10 +263,10 @@ class EditorInvariantTest {
   private static void checkPromises(ReviewType before, Edit edit, PlayedReview played) {
     ReviewType review = played.status().type();
     for (Step step : review.steps()) {
-      boolean ticked =
-          edit.typed().getOrDefault(PathwayStepForm.BEFORE, List.of()).contains(step.id());
+      boolean ticked = edit.typed().all(PathwayStepForm.BEFORE).contains(step.id());
       boolean followsApproved =
-          edit.typed().getOrDefault("on", List.of()).stream()
+          edit.typed().all("on").stream()
+              .filter(decision -> edit.kind() == Kind.ADD)
               .anyMatch(
                   decision ->
                       reliesOn(before, step.id(), decision, played)
@@ -225,7 +325,7 @@ class EditorInvariantTest {
   }
 
   private static void checkDeadlines(Edit edit, RandomCases cases) {
-    for (String source : edit.typed().getOrDefault(NewSourceDocument.NAME, List.of())) {
+    for (String source : edit.typed().all(NewSourceDocument.NAME)) {
       assertThat(
               cases.review().step(edit.step()).orElseThrow().limits().stream()
                   .map(limit -> limit.rule().cites().displayText()))

@@ -2,6 +2,7 @@ package org.candour.config.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.example.PlayedReview;
@@ -24,14 +26,21 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewEnding;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
 
 /** Test fixture: plays cases of one review type with random facts, outcomes and order of work. */
 record RandomCases(Random random, Framework framework, ReviewType review) {
@@ -40,9 +49,12 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
   private static final int MAX_CASES = 12;
 
   /** Plays a case to its end, through a step if it can, and shows each state to an observer. */
-  void finish(String through, java.util.function.Consumer<PlayedReview> observer) {
+  void finish(String through, Consumer<PlayedReview> observer) {
     List<Step> goals = review.step(through).stream().toList();
-    PlayedReview played = refer(goals, Optional.empty());
+    finish(refer(goals, Optional.empty()), goals, observer);
+  }
+
+  private void finish(PlayedReview played, List<Step> goals, Consumer<PlayedReview> observer) {
     String refusal =
         play(
             played,
@@ -60,6 +72,119 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
                 .map(step -> step.step().id() + " " + step.state()))
         .as("steps left when no more can be done %s", refusal)
         .isEmpty();
+    checkNothingOwed(played.status());
+  }
+
+  /** A review is held open by a gap that the checker names, or has done what it decided to do. */
+  private void checkNothingOwed(ReviewStatus status) {
+    if (status.heldOpenBy().isPresent()) {
+      assertThat(framework.gaps()).contains(status.heldOpenBy().get());
+      assertThat(status.ended()).isEmpty();
+      return;
+    }
+    for (StepStatus made : status.steps()) {
+      if (made.step() instanceof Step.Decision decision
+          && made.outcome()
+              .flatMap(decision::option)
+              .filter(DecisionOption::holdsReview)
+              .isPresent()
+          && status
+              .closed()
+              .flatMap(ReviewEnding::by)
+              .filter(by -> !by.equals(decision))
+              .isEmpty()) {
+        assertThat(status.steps())
+            .filteredOn(later -> review.precedes(decision.id(), later.step().id()))
+            .as("the work after %s=%s", decision.id(), made.outcome())
+            .anyMatch(later -> later.state() == StepStatus.State.MET);
+      }
+    }
+  }
+
+  /** Asserts that some case can have an outcome, and plays that case to its end. */
+  void choose(Step step, String outcome) {
+    Optional<Criterion> condition =
+        step instanceof Step.Decision decision
+            ? decision
+                .option(outcome)
+                .flatMap(DecisionOption::onlyWhen)
+                .or(
+                    () ->
+                        opened(step, outcome).flatMap(next -> next.onlyWhen().stream()).findFirst())
+            : Optional.empty();
+    Set<String> refusals = new TreeSet<>();
+    for (int attempt = 0; attempt < MAX_CASES; attempt++) {
+      PlayedReview played = refer(List.of(step), condition);
+      giveRiseTo(List.of(step), played);
+      Predicate<PlayedReview> reached =
+          state -> state.status(step.id()).state() == StepStatus.State.OPEN;
+      refusals.add(play(played, List.of(step), other -> true, step.id(), reached));
+      List<String> reasons =
+          reached.test(played) ? take(played, step, outcome) : List.of("Not open.");
+      if (reasons.isEmpty()) {
+        finish(played, List.of(), state -> {});
+        return;
+      }
+      refusals.addAll(reasons);
+    }
+    // A condition may depend on answers that never vary, or exclude every case of this type.
+    assertThat(condition).as("No case had %s=%s: %s", step.id(), outcome, refusals).isPresent();
+  }
+
+  /** Returns the types of review that can be started after an outcome. */
+  Stream<ReviewType> opened(Step step, String outcome) {
+    return review.steps().stream()
+        .filter(later -> review.precedes(step.id(), later.id()))
+        .filter(later -> UnreachableSteps.follows(review, later, step, outcome))
+        .flatMap(later -> later.opens().flatMap(framework::pathway).stream());
+  }
+
+  /** Takes a step and checks what that did. Returns why it was refused, if it was. */
+  private List<String> take(PlayedReview played, Step step, String outcome) {
+    List<Instant> due = dueDates(played, step);
+    List<String> reasons = played.take(step, outcome);
+    if (reasons.isEmpty() && step instanceof Step.Decision && step.goesBack(outcome)) {
+      assertThat(played.status(step.id()).isDone()).as("%s after going back", step.id()).isFalse();
+      if (!step.signsOffDocument() && !review.isMatter()) {
+        assertThat(dueDates(played, step)).as("the deadlines of %s", step.id()).containsAll(due);
+      }
+    } else if (reasons.isEmpty()) {
+      ReviewDocument.of(review).forEach(document -> checkVersions(played, step, outcome, document));
+    }
+    return reasons;
+  }
+
+  private static List<Instant> dueDates(PlayedReview played, Step step) {
+    return played.status(step.id()).due().stream()
+        .flatMap(due -> due.dueBefore().stream())
+        .toList();
+  }
+
+  /** Only a version that has every sign-off is offered for publication, or published. */
+  private void checkVersions(
+      PlayedReview played, Step step, String outcome, ReviewDocument document) {
+    String id = document.id();
+    if (document.signOffs().contains(step) && ReviewDocuments.approves(step, outcome)) {
+      PlayedReview later = played.copy();
+      later.attach(document);
+      for (Step other : document.signOffs()) {
+        if (later.status(other.id()).state() == StepStatus.State.OPEN) {
+          assertThat(later.documents().approved(id)).as("approved before %s", other.id()).isEmpty();
+          later.take(other, outcome(other, List.of(), false));
+        }
+      }
+      Optional<DocumentVersion> newest = later.documents().latest(id, Optional.empty());
+      if (!newest.equals(played.documents().latest(id, Optional.empty()))) {
+        assertThat(later.documents().approved(id)).as("after %s", step.id()).isNotEqualTo(newest);
+      }
+    } else if (PublicationRules.of(step)
+        .flatMap(PublicationRules::document)
+        .equals(Optional.of(id))) {
+      assertThat(document.signOffs())
+          .extracting(Step::id)
+          .as("the sign-offs before %s", step.id())
+          .allMatch(signOff -> played.status(signOff).isDone());
+    }
   }
 
   /** Asserts that some case misses a limit when its step is left undone. */
@@ -79,16 +204,7 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
                 .anyMatch(goal -> goal.equals(other) || review.precedes(other.id(), goal.id()));
     for (int attempt = 0; attempt < MAX_CASES; attempt++) {
       PlayedReview played = refer(goals, limit.onlyWhen());
-      review.steps().stream()
-          .filter(
-              earlier ->
-                  goals.stream().anyMatch(goal -> review.from(earlier.id()).contains(goal.id())))
-
-          // An unchanged result would use up a completed action that was added before it.
-          .sorted(
-              Comparator.comparing(
-                  earlier -> earlier.items().isFor(StepItems.ForEach.COMPLETED_ACTION)))
-          .forEach(played::giveRiseTo);
+      giveRiseTo(goals, played);
       String refusal =
           play(played, goals, startsLimit, step.id(), state -> becomesLate(state, step, limit));
       if (becomesLate(played, step, limit)) {
@@ -102,7 +218,27 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
                   .toString()
               + refusal);
     }
-    throw new AssertionError("No case missed the deadline of " + step.id() + ": " + endings);
+    assertThat(isRuledOut(endings))
+        .as("No case missed the deadline of %s: %s", step.id(), endings)
+        .isTrue();
+  }
+
+  /** The way to a step may lead through a type of review that is only for other cases. */
+  private static boolean isRuledOut(Set<String> refusals) {
+    return refusals.stream().anyMatch(why -> why.contains("which is not for this case"));
+  }
+
+  private void giveRiseTo(List<Step> goals, PlayedReview played) {
+    review.steps().stream()
+        .filter(
+            earlier ->
+                goals.stream().anyMatch(goal -> review.from(earlier.id()).contains(goal.id())))
+
+        // An unchanged result would use up a completed action that was added before it.
+        .sorted(
+            Comparator.comparing(
+                earlier -> earlier.items().isFor(StepItems.ForEach.COMPLETED_ACTION)))
+        .forEach(played::giveRiseTo);
   }
 
   private static boolean gives(Step step, DeadlineAnchor anchor) {
@@ -158,7 +294,7 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
       List<Step> first = open.stream().filter(preferred).toList();
       Step step = any(first.isEmpty() || random.nextInt(4) == 0 ? open : first);
       List<String> reasons =
-          played.take(step, outcome(step, refusals < 3 ? goals : List.of(), act < 10));
+          take(played, step, outcome(step, refusals < 3 ? goals : List.of(), act < 10));
       refusals = reasons.isEmpty() ? 0 : refusals + 1;
       refusal = reasons.isEmpty() ? refusal : step.id() + reasons;
       played.waitDays(reasons.isEmpty() ? 1 : 22);

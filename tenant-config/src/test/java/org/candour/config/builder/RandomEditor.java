@@ -1,11 +1,12 @@
 package org.candour.config.builder;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
@@ -16,19 +17,20 @@ import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /** Test fixture: makes random edits to a review type, choosing among what its forms offer. */
 final class RandomEditor {
   /** What an author sets out to do. */
   enum Kind {
-    DECISION,
-    TASK,
-    APPROVAL,
+    ADD,
+    OUTCOME,
+    QUESTION,
+    SETTING,
     DEADLINE,
-    ASK_AGENCIES,
-    ANY_TYPE,
     MOVE,
     REMOVE
   }
@@ -39,56 +41,113 @@ final class RandomEditor {
    * @param step the id of the step that was added, changed or removed
    * @param typed the fields that were not left as the form opened
    */
-  record Edit(Kind kind, String step, Map<String, List<String>> typed, EditablePolicy result) {
+  record Edit(Kind kind, String step, FormValues typed, EditablePolicy result) {
     @Override
     public String toString() {
-      return kind + " " + step + " " + typed;
+      return kind + " " + step + " " + typed.asMap();
     }
   }
+
+  /** The field that names the row of the outcomes page that was filled in. No form reads it. */
+  static final String ROW = "row";
 
   private final Random random;
   private final EditablePolicy policy;
   private final ReviewType review;
-  private final Map<String, List<String>> typed = new LinkedHashMap<>();
+  private final String steps;
+  private final String name;
+  private final FormValues typed = new FormValues();
 
-  RandomEditor(Random random, EditablePolicy policy, ReviewType review) {
+  /** Creates an editor for one edit, which gives this name to whatever it adds. */
+  RandomEditor(Random random, EditablePolicy policy, String type, String name) {
     this.random = random;
     this.policy = policy;
-    this.review = review;
+    this.review = policy.framework().orElseThrow().pathway(type).orElseThrow();
+    this.steps = PathwayGraph.stepsPath(review);
+    this.name = name;
+  }
+
+  /** Returns every place that has a "+", from the top. */
+  List<PathwayLayout.Position> positions() {
+    return positions(PathwayLayout.of(review).main()).toList();
+  }
+
+  boolean offers(PathwayLayout.Position plus, StepType type) {
+    typed.putAll(StepPlace.FOLLOWS, PathwayGraph.linkCodes(plus.after()));
+    typed.putAll(StepPlace.PRECEDES, plus.before());
+    type(StepPlace.TYPE, type.name());
+    return StepPlace.chosen(policy, PolicyPath.of(steps), typed).whyNot(type).isEmpty();
+  }
+
+  /** Adds a step, giving only its names and an owner. A type that is offered must then save. */
+  Optional<Edit> add(PathwayLayout.Position plus, StepType type) {
+    if (!offers(plus, type)) {
+      return Optional.empty();
+    }
+    giveNames();
+    BuilderForm.Result result = Author.submit(policy, steps, typed);
+    assertThat(result.errors()).as("%s %s", steps, typed.asMap()).isEmpty();
+    return saved(Kind.ADD, PolicyPath.of(result.path()).key(), result.text());
+  }
+
+  private void giveNames() {
+    FormValues opened = form(steps).values();
+    typed.putAll(PathwayStepForm.BEFORE, opened.all(PathwayStepForm.BEFORE));
+    type("name", name);
+    if (opened.asMap().containsKey("document-name")) {
+      type("document-name", name);
+    }
+    if (fields(steps).containsKey("on")) {
+      type("on", opened.text("on"));
+    }
+    if (opened.text("who").isEmpty()) {
+      type("who", businessUnit());
+    }
   }
 
   /** Tries one edit; empty if the editor objects to it. */
-  Optional<Edit> edit(Kind kind, String name) {
-    String steps = PathwayGraph.stepsPath(review);
-    String step = any(review.steps()).id();
+  Optional<Edit> edit(Kind kind) {
+    List<Step> suitable =
+        review.steps().stream()
+            .filter(step -> kind != Kind.OUTCOME || step instanceof Step.Decision)
+            .toList();
+    if (suitable.isEmpty()) {
+      return Optional.empty();
+    }
+    String step = any(suitable).id();
     String at = steps + "." + step;
-    if (kind == Kind.REMOVE) {
-      PolicySectionRemoval removal =
-          PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at);
-      return ParsedDraft.of(removal.text(), UploadContext.unknown()).frameworkErrors().isEmpty()
-          ? saved(kind, step, removal.text())
-          : Optional.empty();
-    }
-    boolean adding = kind != Kind.DEADLINE && kind != Kind.MOVE;
-    if (adding) {
-      choose(kind);
-    }
-    BuilderForm form =
-        BuilderForm.at(policy, adding ? steps : at, field -> typed.getOrDefault(field, List.of()))
-            .orElseThrow();
-    Map<String, FormField> fields = new HashMap<>();
-    form.inputs(form.values())
-        .forEach(group -> group.inputs().forEach(field -> fields.put(field.name(), field)));
+    String path =
+        switch (kind) {
+          case ADD -> steps;
+          case OUTCOME -> at + ".options";
+          case QUESTION -> at + ".asks";
+          default -> at;
+        };
     switch (kind) {
-      case DEADLINE -> deadline(fields, name);
-      case MOVE -> fill(fields.get(PathwayStepForm.AFTER), name);
-      default -> add(name, fields, form.values());
+      case ADD -> {
+        if (!offers(any(positions()), any(List.of(StepType.values())))) {
+          return Optional.empty();
+        }
+        giveNames();
+        // The form leaves statutory steps for the author to tick.
+        typed.putAll(PathwayStepForm.BEFORE, typed.all(StepPlace.PRECEDES));
+        deadline(fields(path));
+      }
+      case OUTCOME -> type(ROW, fillRow(path));
+      case QUESTION -> fillRow(path);
+      case SETTING -> fill(any(settings(path)));
+      case DEADLINE -> deadline(fields(path));
+      case MOVE -> fill(fields(path).get(PathwayStepForm.AFTER));
+      case REMOVE -> {
+        String text = PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at).text();
+        return ParsedDraft.of(text, UploadContext.unknown()).frameworkErrors().isEmpty()
+            ? saved(kind, step, text)
+            : Optional.empty();
+      }
     }
-    FormValues defaults = form.values();
-    BuilderForm.Result result =
-        form.submit(field -> typed.getOrDefault(field, defaults.all(field)));
+    BuilderForm.Result result = Author.submit(policy, path, typed);
     return result.errors().isEmpty()
-        ? saved(kind, PolicyPath.of(result.path()).key(), result.text())
+        ? saved(kind, kind == Kind.ADD ? PolicyPath.of(result.path()).key() : step, result.text())
         : Optional.empty();
   }
 
@@ -98,33 +157,43 @@ final class RandomEditor {
         .map(result -> new Edit(kind, step, typed, result));
   }
 
-  private void choose(Kind kind) {
-    PathwayLayout.Position plus = any(positions(PathwayLayout.of(review).main()).toList());
-    typed.put(StepPlace.FOLLOWS, PathwayGraph.linkCodes(plus.after()));
-    typed.put(StepPlace.PRECEDES, plus.before());
-    StepType type =
-        kind == Kind.ANY_TYPE ? any(List.of(StepType.values())) : StepType.valueOf(kind.name());
-    type(StepPlace.TYPE, type.name());
+  private BuilderForm form(String path) {
+    return BuilderForm.at(policy, path, typed).orElseThrow();
   }
 
-  private void add(String name, Map<String, FormField> fields, FormValues opened) {
-    // The form leaves statutory steps for the author to tick.
-    typed.put(
-        PathwayStepForm.BEFORE,
-        random.nextBoolean() ? typed.get(StepPlace.PRECEDES) : opened.all(PathwayStepForm.BEFORE));
-    type("name", name);
-    if (opened.text("who").isEmpty()) {
-      type("who", businessUnit());
-    }
-    if (fields.containsKey("on")) {
-      type("on", opened.text("on"));
-    }
-    if (random.nextBoolean()) {
-      deadline(fields, name);
-    }
+  private Map<String, FormField> fields(String path) {
+    BuilderForm form = form(path);
+    return Author.fields(form, form.values())
+        .collect(Collectors.toMap(FormField::name, field -> field, (first, second) -> first));
   }
 
-  private void deadline(Map<String, FormField> fields, String name) {
+  /** Returns the controls of a step's page that no other kind of edit uses. */
+  private List<FormField> settings(String path) {
+    BuilderForm form = form(path);
+    return form.inputs(form.values()).stream()
+        .filter(group -> !group.id().matches("deadline.*|order|source"))
+        .flatMap(group -> group.inputs().stream())
+        .toList();
+  }
+
+  /** Fills in or removes one row of a list, which may be a new one. Returns its key. */
+  private String fillRow(String path) {
+    BuilderForm form = form(path);
+    FormValues more = form.values();
+    more.tick(BuilderForm.MORE, true);
+    List<List<FormField>> rows =
+        form.inputs(more).stream()
+            .flatMap(group -> group.rows().stream())
+            .map(InputGroup.Row::inputs)
+            .toList();
+    List<FormField> row = random.nextBoolean() ? rows.get(rows.size() - 1) : any(rows);
+    boolean removing = random.nextInt(4) == 0;
+    row.stream().filter(field -> removing || !field.name().endsWith(".remove")).forEach(this::fill);
+    String first = row.get(0).name();
+    return first.substring(0, first.lastIndexOf('.'));
+  }
+
+  private void deadline(Map<String, FormField> fields) {
     if (random.nextBoolean()) {
       type("extended-by", businessUnit());
     }
@@ -136,25 +205,34 @@ final class RandomEditor {
                 .toList());
     type(choice.name(), branch.key());
     type(NewSourceDocument.NAME, "Source of " + name);
-    branch.fields().forEach(field -> fill(field, name));
+    branch.fields().forEach(this::fill);
     if (branch.fields().isEmpty()) {
-      Stream.of("within", "within-of").forEach(field -> fill(fields.get(field), name));
+      Stream.of("within", "within-of").forEach(field -> fill(fields.get(field)));
     }
   }
 
-  private void fill(FormField field, String name) {
-    if (!field.options().isEmpty()) {
-      type(field.name(), any(field.options()).value());
-    } else {
-      type(
-          field.name(),
-          field.name().equals("answer-new")
-              ? "Date of " + name
-              : String.valueOf(31 + random.nextInt(9)));
-    }
+  private void fill(FormField field) {
+    String number = String.valueOf(31 + random.nextInt(9));
+    type(
+        field.name(),
+        switch (field.widget()) {
+          case SELECT, RADIOS, BOXES -> field.options().isEmpty() ? "" : anyOption(field);
+          case CHECK -> random.nextBoolean() ? FormField.YES : "";
+          case AMOUNT -> number;
+          case TEXT -> field.name().matches("numbered|remind.*") ? number : name;
+          case LINES -> "First of " + name + "\nSecond of " + name;
+          case DAY, CHOICE -> throw new AssertionError("Nothing fills in " + field.name());
+        });
   }
 
-  static Stream<PathwayLayout.Position> positions(PathwayLayout.Lane lane) {
+  /** Most kinds of information suit only one type of answer. */
+  private String anyOption(FormField field) {
+    return field.name().endsWith(".means") && random.nextInt(4) > 0
+        ? Meaning.OTHER.keyword()
+        : any(field.options()).value();
+  }
+
+  private static Stream<PathwayLayout.Position> positions(PathwayLayout.Lane lane) {
     return Stream.concat(
         lane.rows().stream()
             .flatMap(
@@ -168,7 +246,7 @@ final class RandomEditor {
   }
 
   private void type(String field, String value) {
-    typed.put(field, List.of(value));
+    typed.put(field, value);
   }
 
   private <T> T any(List<T> choices) {

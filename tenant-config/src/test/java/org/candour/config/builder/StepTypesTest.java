@@ -3,16 +3,15 @@ package org.candour.config.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.StepType;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.TimeLimit;
+import org.candour.engine.assessment.StepReader;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.Test;
 
 /** A review that is built from blank, with the types of step and the outcomes page. */
@@ -36,45 +35,49 @@ class StepTypesTest {
   }
 
   @Test
-  void every_type_works_as_it_opens_and_the_review_can_be_finished() {
-    assertThat(author.errors(STEPS, "type: PUBLISH"))
-        .contains(": This step cannot go here. Add a sign-off first.");
-    add(StepType.DECISION, "", GROUP);
-    String returns = add(StepType.ASK_AGENCIES, "", "precedes: " + DECISION, "within: 15");
-    add(StepType.NOTIFY, DECISION + "=stop");
-    String last = add(StepType.APPOINT, DECISION + "=go-ahead");
-    String attach = add(StepType.ATTACH, last);
-    String signOff = add(StepType.SIGN_OFF, attach);
-    String publish = add(StepType.PUBLISH, signOff + "=signed-off");
-    add(StepType.ACTION_PLAN, publish);
-    add(StepType.TASK, last, "name: Meet the family", "for-each: family member");
-    add(StepType.APPROVAL, DECISION, "who: independent-scrutineer");
-    String second = add(StepType.SIGN_OFF, attach, "precedes: " + signOff, "name: Chair’s check");
-    author.save(
-        OUTCOMES,
-        "new-option.1.name: Defer",
-        "new-option.1.next: back",
-        "new-option.1.back: " + returns,
-        "new-option.2.name: Refer on",
-        "new-option.2.next: start",
-        "new-option.2.start: rapid-review");
+  void a_decision_runs_beside_its_returns_whichever_is_added_first() {
+    String first = add(StepType.ASK_AGENCIES, "");
+    add(StepType.DECISION, first, GROUP);
+    String second = add(StepType.ASK_AGENCIES, "", "name: Ask again", "precedes: " + DECISION);
 
-    Framework framework = author.framework();
-    ReviewType review = review();
-    assertThat(framework.gaps()).isEmpty();
-    assertThat(review.steps()).extracting(StepType::of).contains(StepType.values());
-    assertThat(review.step(returns).orElseThrow().limits())
+    assertThat(review().step(DECISION).orElseThrow().guard().after()).isEmpty();
+    assertThat(List.of(first, second))
+        .allMatch(
+            returns -> author.value(STEPS + "." + returns + ".needed until").equals(DECISION));
+  }
+
+  @Test
+  void a_step_under_one_outcome_holds_up_nothing_under_another() {
+    String report = add(StepType.ATTACH, "");
+    add(StepType.DECISION, report, GROUP);
+    String signOff = add(StepType.SIGN_OFF, DECISION + "=go-ahead");
+    String publish = add(StepType.PUBLISH, signOff + "=signed-off");
+    String other = add(StepType.SIGN_OFF, DECISION + "=stop", "name: File it");
+    String approval = add(StepType.APPROVAL, DECISION + "=stop", GROUP);
+
+    assertThat(review().from(approval)).contains(other).doesNotContain(publish);
+    assertThat(
+            author.errors(
+                STEPS + "." + signOff + ".options",
+                "new-option.1.name: Rejected",
+                "new-option.1.next: end"))
         .singleElement()
-        .matches(TimeLimit::countsFromRequest);
-    assertThat(author.value(STEPS + "." + returns + ".needed until")).isEqualTo(DECISION);
-    assertThat(author.value(STEPS + "." + attach + ".who"))
-        .isEqualTo(author.value(STEPS + "." + last + ".appoints"));
-    assertThat(ReviewDocument.of(review).get(0).signOffs())
-        .extracting(Step::id)
-        .containsExactly(second, signOff);
-    assertThat(review.precedes("approve-the-decision", "open-the-rapid-review-of-a-childs-case"))
-        .isTrue();
-    new RandomCases(new Random(1), framework, review).finish(publish, played -> {});
+        .asString()
+        .contains("would still sign off the document");
+  }
+
+  @Test
+  void a_national_sign_off_that_waits_for_a_local_step_cites_the_local_rule() {
+    String id =
+        author.save(
+            Author.STEPS, "name: Check", "follows: draft-report", "precedes: report-sign-off");
+    Step signOff = author.review().step("report-sign-off").orElseThrow();
+    Step check = author.review().step(id).orElseThrow();
+    StepStatus open = StepStatus.withoutDetails(check, StepStatus.State.OPEN, List.of());
+
+    assertThat(author.review().precedes(id, signOff.id())).isTrue();
+    assertThat(StepReader.prerequisiteMissing(signOff, List.of(open)).rule())
+        .contains(check.rule().at(signOff.rule().level()));
   }
 
   @Test

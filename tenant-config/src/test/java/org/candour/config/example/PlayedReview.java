@@ -26,6 +26,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -35,6 +36,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.ReviewDocuments;
 
 /** Test fixture: one review in the pure engine, whose steps are taken as an example takes them. */
 public final class PlayedReview {
@@ -115,6 +117,10 @@ public final class PlayedReview {
       return List.of("No agency is shown as owing it.");
     }
     EngineReply reply = attempt(step, outcome, Optional.empty(), REASON);
+    if (step.items().fills(StepItems.Makes.ACTIONS) && !reply.refused().isEmpty()) {
+      // An action that was agreed before its recommendation does not answer it.
+      perform(new ExampleCommand.Add(List.of(ExampleLists.Item.ACTION)));
+    }
     if (step.items().reportsOnActions()
         && run.status().plan().actions().stream().anyMatch(action -> action.state().isOpen())) {
       perform(new ExampleCommand.Add(List.of(ExampleLists.Item.COMPLETED_ACTION)));
@@ -142,6 +148,15 @@ public final class PlayedReview {
         && reply.marks().stream()
             .noneMatch(
                 flag -> flag.kind() == EntryFlag.Kind.BREACH || flag.kind() == EntryFlag.Kind.GAP);
+  }
+
+  public ReviewDocuments documents() {
+    return ReviewDocuments.of(status(), run.caseFile().journal());
+  }
+
+  /** Attaches another version, if the review still takes one. */
+  public void attach(ReviewDocument document) {
+    perform(new ExampleCommand.OnDocument(DocumentActions.Kind.ATTACH, document.id()));
   }
 
   /** Asks an agency for a step that each involved agency owes, unless one has been asked. */
@@ -181,7 +196,9 @@ public final class PlayedReview {
     }
     for (DeadlineAnchor anchor : limit.shape().anchors()) {
       if (anchor instanceof DeadlineAnchor.StepPlanned planned) {
-        perform(new ExampleCommand.Plan(planned.step(), day));
+        // The first may be too early for a lead time.
+        Stream.of(day, day.plusDays(60))
+            .forEach(on -> perform(new ExampleCommand.Plan(planned.step(), on)));
       } else if (anchor instanceof DeadlineAnchor.NextMeeting meeting) {
         run.recordMeetings(
             Map.of(meeting.body(), List.of(new MeetingProgramme.Held(day, MeetingMode.IN_ROOM))));
@@ -259,6 +276,10 @@ public final class PlayedReview {
   }
 
   private ExampleCommand command(Step step, String outcome) {
+    if (step.opens().isPresent() && status(step.id()).state() == StepStatus.State.OPEN) {
+      return new ExampleCommand.Refer(
+          step.opens().get(), Optional.empty(), ExampleCommand.Answers.filled());
+    }
     ExampleCommand.Answers answers = dueDates(type, step.questions(), run.today());
     boolean open = status(step.id()).state() == StepStatus.State.OPEN;
     if (open && step.items().isFor(StepItems.ForEach.ACTION)) {
