@@ -7,6 +7,7 @@
 #   answers           a pattern for a question, and its answer: an option, "all" options, the "last" option, a number of days from today,
 #                     "birth", "an outsider" (an email address), "any" valid answer, or "skip"
 #   choose            options to choose wherever they are offered. Otherwise people take the first
+#   choose once       outcomes that each case must have once, before the others
 #   press first       buttons and links to use once before the green button, unless they are in a plain note
 #   press otherwise   links and buttons to use on a page that has no green button
 #
@@ -84,6 +85,9 @@ journeys:
   template-adult-review: { policy: children-and-adults, type: Safeguarding adults review, age: 45 }
   template-domestic-abuse-review: { policy: children-and-adults, type: Domestic abuse related death review, age: 45 }
   template-led-elsewhere: { policy: children-and-adults, type: Review led by another area }
+
+  built-review-deferred-and-sent-back: { policy: built, type: Local review, choose once: [Defer, Sent back for changes] }
+  built-review-that-starts-another: { policy: built, type: Local review, choose once: [Check practice instead] }
 
   one-type-with-no-questions: { policy: smallest, type: Case review }
   twelve-cases-on-one-agenda: { policy: stockport, type: Case referred to the panel, cases: 12, choose: [No review, Death], answers: { Serious Case Review are likely: "No" } }

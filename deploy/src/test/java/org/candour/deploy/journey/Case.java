@@ -1,6 +1,7 @@
 package org.candour.deploy.journey;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ final class Case {
   private final Map<String, Set<String>> used = new HashMap<>();
 
   private final Map<String, Integer> visits = new HashMap<>();
+  private final List<String> yetToChoose;
   private CaseName name;
   private String person = "";
   private Optional<Visit> visit = Optional.empty();
@@ -38,6 +40,7 @@ final class Case {
     this.setting = setting;
     this.story = story;
     this.optional = optional;
+    this.yetToChoose = new ArrayList<>(story.once());
   }
 
   Effort effort() {
@@ -121,6 +124,15 @@ final class Case {
             (page.confirms() && !page.isWithin(link) && !page.isWithin(reached))
                 || finder.linkOn(page, turn).isPresent()
                 || turns().stream().noneMatch(left -> left.id().equals(turn.id())));
+    if (!yetToChoose.isEmpty() && yetToChoose.removeAll(partnership().outcomes(reference()))) {
+      // Tasks that are done again start afresh.
+      used.clear();
+      visits.clear();
+    }
+  }
+
+  List<String> yetToChoose() {
+    return yetToChoose;
   }
 
   /** Only the first agency to reply knows the family, and only its effort is counted. */
@@ -139,7 +151,7 @@ final class Case {
     effort.count(!holdsNothing);
     effort.task(owner, turn.words());
     Visit work = samePerson ? visit.orElseThrow() : signIn(owner, startingPoint(owner, turn));
-    work.tell(holdsNothing ? story.withNothingHeld() : story);
+    work.tell(holdsNothing ? story.withNothingHeld() : story.preferring(yetToChoose));
     return work;
   }
 

@@ -1,5 +1,7 @@
 package org.candour.deploy.journey;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +45,9 @@ final class Journey {
       cases.forEach(this::playWhatCannotWait);
     } while (playWhatWaited());
     cases.forEach(Case::pause);
+    if (nextTask().filter(this::isSoon).isEmpty()) {
+      assertThat(cases).flatMap(Case::yetToChoose).as("Outcomes that nobody chose").isEmpty();
+    }
   }
 
   private void playWhatCannotWait(Case played) {

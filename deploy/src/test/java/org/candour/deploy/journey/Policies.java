@@ -6,16 +6,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.candour.deploy.simulation.SimulatedPartnership;
 
 /** The policies that the stories name. */
 final class Policies {
+  private static final Map<String, String> ALL = written();
+
   private Policies() {}
 
-  /** Returns the text of each, by id. */
-  static Map<String, String> all() {
+  private static Map<String, String> written() {
     Map<String, String> policies = new HashMap<>(SimulatedPartnership.policies());
     try (InputStream smallest =
         Policies.class.getResourceAsStream("/journey-smallest-policy.yaml")) {
@@ -26,6 +28,13 @@ final class Policies {
       throw new UncheckedIOException(e);
     }
     return policies;
+  }
+
+  /** Building one takes seconds, so it waits until a story needs it. */
+  static String named(String id) {
+    return id.equals("built")
+        ? BuiltPolicy.from(named("children-and-adults"))
+        : Objects.requireNonNull(ALL.get(id), id);
   }
 
   private static String archived(String partnership, int version) throws IOException {

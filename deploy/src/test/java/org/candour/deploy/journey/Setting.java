@@ -27,7 +27,6 @@ final class Setting implements AutoCloseable {
   /** The demo already has partnerships with the policies' own ids. */
   private static final String ID_PREFIX = "walk-";
 
-  private final Map<String, String> policies = Policies.all();
   private final Map<String, SimulatedPartnership> partnerships = new HashMap<>();
   private final ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
   private final GreenMail mailServer;
@@ -76,7 +75,8 @@ final class Setting implements AutoCloseable {
 
   SimulatedPartnership partnership(String policy) {
     return partnerships.computeIfAbsent(
-        policy, id -> SimulatedPartnership.open(store, clock(), ID_PREFIX + id, policies.get(id)));
+        policy,
+        id -> SimulatedPartnership.open(store, clock(), ID_PREFIX + id, Policies.named(id)));
   }
 
   /** Returns the address that a partnership puts on its website. */

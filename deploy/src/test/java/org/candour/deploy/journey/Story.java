@@ -25,6 +25,7 @@ record Story(
     int age,
     int cases,
     List<String> choices,
+    List<String> once,
     List<String> first,
     List<String> otherwise,
     Map<String, String> answers) {
@@ -54,6 +55,7 @@ record Story(
         own.path("age").asInt(7),
         own.path("cases").asInt(2),
         list("choose", own, shared),
+        list("choose once", own, shared),
         list("press first", own, shared),
         list("press otherwise", own, shared),
         answers);
@@ -76,6 +78,12 @@ record Story(
         .findFirst();
   }
 
+  /** Returns the story with these options put before its usual choices. */
+  Story preferring(List<String> options) {
+    List<String> all = Stream.concat(options.stream(), choices.stream()).toList();
+    return new Story(name, policy, type, main, age, cases, all, once, first, otherwise, answers);
+  }
+
   /** Returns the story of an agency that does not know the family. */
   Story withNothingHeld() {
     return new Story(
@@ -86,6 +94,7 @@ record Story(
         age,
         cases,
         List.of("Not involved|No information held"),
+        once,
         List.of("Send a nil return"),
         otherwise,
         answers);

@@ -20,8 +20,10 @@ import org.candour.application.common.store.Store;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.people.auth.SessionService;
+import org.candour.config.lint.UnreachableSteps;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -33,6 +35,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
 /**
@@ -293,6 +296,30 @@ public final class SimulatedPartnership {
                     .execute(manager, meeting.body(), meeting.meeting(), move, options));
       }
     }
+  }
+
+  /** Returns the name of every outcome that a case has had, including those that went back. */
+  public List<String> outcomes(String reference) {
+    CaseState state = read(reference);
+    return state
+        .file()
+        .journal()
+        .active()
+        .map(KnownEntry::event)
+        .filter(DecisionEvent.DecisionMade.class::isInstance)
+        .map(DecisionEvent.DecisionMade.class::cast)
+        .map(
+            made ->
+                UnreachableSteps.label(
+                    state
+                        .assessment()
+                        .review(made.review())
+                        .orElseThrow()
+                        .type()
+                        .step(made.step())
+                        .orElseThrow(),
+                    made.option()))
+        .toList();
   }
 
   public boolean isOver(String reference) {
