@@ -67,6 +67,15 @@ class StepTypesTest {
   }
 
   @Test
+  void a_step_above_an_audits_first_task_runs_beside_it() {
+    Author audits = new Author("templates/children");
+    String steps = "reviews.decision-audit.steps";
+    audits.save(steps, "name: Choose the cases", "precedes: audit-submitted");
+
+    assertThat(audits.value(steps + ".audit-submitted.after")).isEmpty();
+  }
+
+  @Test
   void a_national_sign_off_that_waits_for_a_local_step_cites_the_local_rule() {
     String id =
         author.save(
