@@ -1,6 +1,5 @@
 package org.candour.domain.pathway;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +18,7 @@ public final class StepBranches {
   private final Function<String, List<After>> alternatives;
   private final Function<String, Optional<String>> decided;
   private final Map<String, Map<String, Set<String>>> required = new HashMap<>();
+  private final Map<String, Set<Map<String, Set<String>>>> routes = new HashMap<>();
 
   /**
    * Takes the links of a step that must all be satisfied, those of which one is enough, and the
@@ -70,25 +70,28 @@ public final class StepBranches {
 
   /** Returns whether some way to one step agrees with some way to another. */
   public boolean canBothApply(String first, String second) {
-    return ways(first, new HashSet<>()).stream()
+    return ways(first).stream()
         .anyMatch(
             way ->
-                ways(second, new HashSet<>()).stream()
-                    .anyMatch(other -> !both(way, other).containsValue(Set.of())));
+                ways(second).stream().anyMatch(other -> !both(way, other).containsValue(Set.of())));
   }
 
   /** Returns what a step needs by each of the links that lead to it. */
-  private List<Map<String, Set<String>>> ways(String step, Set<String> seen) {
+  private Set<Map<String, Set<String>>> ways(String step) {
+    Set<Map<String, Set<String>>> known = routes.putIfAbsent(step, Set.of(of(step)));
+    if (known != null) {
+      return known;
+    }
     List<After> links =
         alternatives.apply(step).isEmpty() ? needed.apply(step) : alternatives.apply(step);
-    if (links.isEmpty() || !seen.add(step)) {
-      return List.of(of(step));
-    }
-    List<Map<String, Set<String>>> ways = new ArrayList<>();
+    Set<Map<String, Set<String>>> ways = new HashSet<>();
     for (After link : links) {
-      ways(link.step(), seen).forEach(way -> ways.add(both(both(way, through(link)), of(step))));
+      ways(link.step()).forEach(way -> ways.add(both(both(way, through(link)), of(step))));
     }
-    return ways;
+    if (!ways.isEmpty()) {
+      routes.put(step, ways);
+    }
+    return ways(step);
   }
 
   private static Map<String, Set<String>> both(

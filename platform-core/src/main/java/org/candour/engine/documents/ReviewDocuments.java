@@ -14,6 +14,7 @@ import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -239,7 +240,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
     return returned;
   }
 
-  /** Whether an outcome accepts the document, rather than sending it back. */
+  /** Whether an outcome accepts the document, rather than sending it back or abandoning it. */
   public static boolean approves(Step step, String outcome) {
     boolean returns =
         step instanceof Step.Endorsement endorsement
@@ -247,7 +248,11 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
                 .outcome(outcome)
                 .filter(found -> found.effect() == EndorsementOutcome.Effect.RETURNS)
                 .isPresent();
-    return !returns && step.effect(outcome).reopens().isEmpty();
+    boolean abandons =
+        step.effect(outcome).closes()
+            && StepGraph.outcomes(step).stream()
+                .anyMatch(other -> !step.effect(other.id()).closes() && approves(step, other.id()));
+    return !returns && !abandons && step.effect(outcome).reopens().isEmpty();
   }
 
   /**

@@ -51,6 +51,7 @@ final class DutyInputs extends TypeInputs {
       case NOTIFY -> {
         values.put(NAME, "Tell the referrer");
         values.put(TELLS, "the referrer");
+        values.put(NOTICE, "We have an update on a case that you are involved in.");
       }
       case APPOINT -> {
         values.put(NAME, "Appoint the reviewer");
