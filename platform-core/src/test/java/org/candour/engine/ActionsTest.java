@@ -168,7 +168,7 @@ class ActionsTest {
     assertEquals(List.of("It was due on 31 March 2026."), late.flagged(EntryFlag.Kind.LATE));
     assertTrue(action(agreed).isOverdue(day("Wed 1 Apr 2026")));
     assertFalse(action(agreed).isOverdue(day("Tue 31 Mar 2026")));
-    assertFalse(action(late).isOverdue(day("Thu 2 Apr 2026")));
+    assertTrue(action(late).isOverdue(day("Thu 2 Apr 2026")), "until it is signed off");
   }
 
   @Test

@@ -101,6 +101,9 @@ class ImportedActionsTest {
                 new ActionReportCommand.ReportAction(
                     "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "Briefed."),
                 NOW));
+    assertThat(overdue()).isEqualTo(before + 1);
+    var signOff = new ActionCommand.AnswerAction("action-1", true, Optional.empty());
+    done(casework.cases().execute(UNIT, action.reference(), signOff, NOW));
     assertThat(overdue()).isEqualTo(before);
     assertThat(summaries().asAt(LocalDate.of(2026, 3, 31)).reviews())
         .filteredOn(row -> row.subject().equals(review))

@@ -135,9 +135,10 @@ record ActionWork(Visit visit) {
               ? ActionPlanEvent.ActionReported.Progress.CANNOT
               : ActionPlanEvent.ActionReported.Progress.DONE;
       report(world, user, reference, action, progress);
-      if (progress == ActionPlanEvent.ActionReported.Progress.DONE) {
-        tallied.became(TalliedAction.State.DONE, world.clock().today());
-      }
+      tallied.reported =
+          progress == ActionPlanEvent.ActionReported.Progress.DONE
+              ? TalliedAction.State.DONE
+              : TalliedAction.State.DROPPED;
       return progress.name();
     }
     boolean accepts = !plot.setback();
@@ -152,10 +153,8 @@ record ActionWork(Visit visit) {
                     new ActionCommand.AnswerAction(
                         action.action(), accepts, Optional.of(Answers.TEXT)),
                     options));
-    if (!accepts) {
-      tallied.became(TalliedAction.State.OPEN, world.clock().today());
-    } else if (tallied.isOpen()) {
-      tallied.became(TalliedAction.State.DROPPED, world.clock().today());
+    if (accepts) {
+      tallied.became(tallied.reported, world.clock().today());
     }
     return accepts ? "accepted" : "sent back";
   }

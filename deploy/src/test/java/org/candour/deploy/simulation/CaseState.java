@@ -79,7 +79,7 @@ record CaseState(String reference, CaseFile file, Assessment assessment, List<Ta
   /** Returns the actions that their owner or the business unit has yet to deal with. */
   List<ActionStatus> liveActions() {
     return assessment.plan().actions().stream()
-        .filter(action -> action.state().isOpen() || action.state().waits())
+        .filter(action -> action.state().isOutstanding())
         .toList();
   }
 

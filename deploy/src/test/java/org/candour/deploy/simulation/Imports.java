@@ -206,7 +206,7 @@ final class Imports {
     }
   }
 
-  /** One of the actions that were given to their owners is reported as done. */
+  /** One of the actions that were given to their owners is done and signed off. */
   void completeOne() {
     PastItem.Tracked tracked = world.dice().pick(List.copyOf(withOwners.keySet()));
     withOwners.remove(tracked).became(TalliedAction.State.DONE, world.clock().today());
@@ -223,6 +223,14 @@ final class Imports {
                         ActionPlanEvent.ActionReported.Progress.DONE,
                         Answers.TEXT),
                     options));
+    ActionCommand signOff =
+        new ActionCommand.AnswerAction(tracked.action(), true, Optional.empty());
+    Attempts.submit(
+        options ->
+            world
+                .casework()
+                .cases()
+                .execute(manager(), tracked.in().reference(), signOff, options));
   }
 
   /** One of them gets a later due date, which does not undo its having been overdue. */

@@ -232,8 +232,7 @@ class ListAccessTest {
   }
 
   private static boolean seesLiveAction(JournalSight sight) {
-    return sight.actions().stream()
-        .anyMatch(action -> action.state().isOpen() || action.state().waits());
+    return sight.actions().stream().anyMatch(action -> action.state().isOutstanding());
   }
 
   private static boolean showsLess(Difference found) {

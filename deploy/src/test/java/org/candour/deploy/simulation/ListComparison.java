@@ -473,7 +473,7 @@ final class ListComparison {
   }
 
   private boolean matches(ProgressFilter filter, ActionStatus action) {
-    boolean live = action.state().isOpen() || action.state().waits();
+    boolean live = action.state().isOutstanding();
     return switch (filter) {
       case OPEN -> live;
       case OVERDUE -> isOverdue(action);

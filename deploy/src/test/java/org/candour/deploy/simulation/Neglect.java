@@ -174,6 +174,7 @@ final class Neglect {
 
   void complete(Action action) {
     report(action, ActionPlanEvent.ActionReported.Progress.DONE);
+    execute(action.reference, answer(action, true));
     action.state = TalliedAction.State.DONE;
   }
 

@@ -18,6 +18,10 @@ final class TalliedAction {
   }
 
   final String agency;
+
+  /** What its owner says has become of it, which counts only once it is signed off. */
+  State reported = State.OPEN;
+
   private final NavigableMap<LocalDate, LocalDate> due = new TreeMap<>();
   private final NavigableMap<LocalDate, State> states = new TreeMap<>();
   private final List<LocalDate> checks = new ArrayList<>();
@@ -37,10 +41,6 @@ final class TalliedAction {
     if (!day.isAfter(due.lastEntry().getValue())) {
       due.put(day, until);
     }
-  }
-
-  boolean isOpen() {
-    return states.lastEntry().getValue() == State.OPEN;
   }
 
   void checked(LocalDate day) {

@@ -95,10 +95,10 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
 
-    /** Returns the day of the work: that of the report, unless it came from an imported plan. */
-    public Optional<LocalDate> doneOn(LocalDate reported) {
+    /** Returns the day that an imported plan gave for the work, or else the given day. */
+    public Optional<LocalDate> doneOn(LocalDate recorded) {
       Value given = answers.get(DONE_ON);
-      return given == null ? Optional.of(reported) : given.open().moment().map(EventTime::day);
+      return given == null ? Optional.of(recorded) : given.open().moment().map(EventTime::day);
     }
   }
 

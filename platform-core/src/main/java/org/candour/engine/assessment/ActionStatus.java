@@ -80,9 +80,9 @@ public record ActionStatus(
       return this == AGREED || this == UNDER_WAY;
     }
 
-    /** Returns whether it counts as still to be done. Its owner alone cannot drop it. */
+    /** Returns whether it counts as still to be done. Its owner alone cannot end it. */
     public boolean isOutstanding() {
-      return isOpen() || this == CANNOT;
+      return isOpen() || waits();
     }
 
     /** Returns whether the business unit has to review the report. */

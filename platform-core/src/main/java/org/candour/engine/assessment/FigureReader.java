@@ -20,6 +20,8 @@ record FigureReader(CaseJournalIndex index, String review) {
               index.plan().actions().stream()
                   .filter(
                       action -> action.review().equals(review) && action.state().isOutstanding())
+                  // A policy's steps do not wait for the sign-off of work that is done.
+                  .filter(action -> action.state() != ActionStatus.State.DONE)
                   .count());
     };
   }

@@ -171,7 +171,7 @@ public record RetentionStatus(
     }
     List<ActionStatus> actions = assessment.plan().actions();
     if (!assessment.concluded()
-        || actions.stream().anyMatch(action -> action.state().isOpen() || action.state().waits())) {
+        || actions.stream().anyMatch(action -> action.state().isOutstanding())) {
       return Optional.empty();
     }
     return Stream.of(

@@ -12,7 +12,7 @@ import org.candour.domain.time.DueDates;
  * @param recommendation the id of the recommendation that it answers
  * @param agency the id of its owner; empty for an imported action whose owner is not one agency
  * @param dates empty for an imported action without a date
- * @param done when it was reported as done; an imported action can be done without a date
+ * @param done when it was signed off, or the day that an import gave, if any
  * @param effect the result of the latest check of its impact
  * @param since the day from which these values have applied
  * @param earlier its values before that day; empty back to the day on which it was agreed
@@ -33,14 +33,16 @@ public record ActionSummary(
   public enum Status {
     NOT_STARTED("Not started"),
     IN_PROGRESS("In progress"),
-    /** Not signed off in this service. No imported action gets further than this. */
+    /** Imported as done, which needs no sign-off in this service. */
     REPORTED_DONE("Reported as done"),
     COMPLETED("Completed"),
     CLOSED("Closed, not completed"),
     /** Imported without a status. */
     NOT_RECORDED("Not recorded"),
     /** Its owner says that it cannot be completed. Never the status of an imported action. */
-    CLOSURE_REQUESTED("Closure awaiting sign-off");
+    CLOSURE_REQUESTED("Closure awaiting sign-off"),
+    /** Its owner says that it is done. Never the status of an imported action. */
+    AWAITING_SIGN_OFF("Awaiting sign-off");
 
     private final String label;
 
@@ -53,7 +55,11 @@ public record ActionSummary(
     }
 
     public boolean isOpen() {
-      return this == NOT_STARTED || this == IN_PROGRESS || this == CLOSURE_REQUESTED;
+      return this == NOT_STARTED || this == IN_PROGRESS || awaitsSignOff();
+    }
+
+    public boolean awaitsSignOff() {
+      return this == CLOSURE_REQUESTED || this == AWAITING_SIGN_OFF;
     }
   }
 

@@ -55,12 +55,13 @@ record PlanSummariser(List<KnownEntry> entries) {
     return actions;
   }
 
-  private Optional<LocalDate> doneOn(ActionStatus.Update report) {
+  private Optional<LocalDate> doneOn(ActionStatus action, ActionStatus.Update report) {
+    ActionStatus.Update signOff = action.updates().get(action.updates().size() - 1);
     return entries.stream()
         .filter(entry -> entry.sequence() == report.sequence())
         .map(entry -> (ActionPlanEvent.ActionReported) entry.event())
         .findFirst()
-        .flatMap(reported -> reported.doneOn(report.when().day()));
+        .flatMap(reported -> reported.doneOn(signOff.when().day()));
   }
 
   private ActionSummary summary(
@@ -70,7 +71,7 @@ record PlanSummariser(List<KnownEntry> entries) {
           case AGREED -> ActionSummary.Status.NOT_STARTED;
           case CANNOT -> ActionSummary.Status.CLOSURE_REQUESTED;
           case UNDER_WAY -> ActionSummary.Status.IN_PROGRESS;
-          case DONE -> ActionSummary.Status.REPORTED_DONE;
+          case DONE -> ActionSummary.Status.AWAITING_SIGN_OFF;
           case ACCEPTED -> ActionSummary.Status.COMPLETED;
           case GIVEN_UP -> ActionSummary.Status.CLOSED;
         };
@@ -83,8 +84,8 @@ record PlanSummariser(List<KnownEntry> entries) {
         status,
         action
             .outcome()
-            .filter(report -> report.resultingState() == ActionStatus.State.DONE)
-            .flatMap(this::doneOn),
+            .filter(report -> status == ActionSummary.Status.COMPLETED)
+            .flatMap(report -> doneOn(action, report)),
         action.impact().checks().stream()
             .reduce((earlier, later) -> later)
             .map(check -> new ActionSummary.Effect(check.result(), check.when().day())),

@@ -263,11 +263,11 @@ record ScrutinyAudit(
   private String progress(ActionStatus action) {
     if (action.state().isOutstanding()) {
       boolean overdue = action.isOverdue(LondonTime.dayOf(request.now()));
-      return (overdue ? "overdue since " : "due ") + LondonTime.format(action.dates().binding());
+      return (overdue ? "overdue since " : "due ")
+          + LondonTime.format(action.dates().binding())
+          + (action.state().waits() ? ", awaiting sign-off" : "");
     }
-    if (action.state().waits()) {
-      return "awaiting sign-off";
-    }
+
     return action.state() == ActionStatus.State.GIVEN_UP ? "not completed" : "completed";
   }
 }

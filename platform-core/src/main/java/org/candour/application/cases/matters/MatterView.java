@@ -90,7 +90,7 @@ public record MatterView(
     ReviewProgress progress = ReviewProgress.of(matter, assessment.about());
     long actions =
         assessment.plan().actions().stream()
-            .filter(action -> action.state().isOpen() || action.state().waits())
+            .filter(action -> action.state().isOutstanding())
             .count();
     boolean open = !assessment.concluded() || (type.steps().isEmpty() && actions > 0);
     // Each agency answers its own step's questions, so none of those answers is the latest.

@@ -57,16 +57,17 @@ public enum Measure {
       "Completed on time", "Actions completed in the period, on or before their due date."),
   ACTIONS_LATE("Completed late", "Actions completed in the period, after their due date."),
   ACTIONS_COMPLETED(
-      "Completed", "Actions count as completed on the day that their owner reported them done."),
+      "Completed",
+      "Actions count as completed on the day that they were signed off, or on the day that an imported plan gave."),
   ACTIONS_NOT_COMPLETED(
       "Closed, not completed",
       "An action that cannot be completed counts as closed on the day that this is signed off."),
   ACTIONS_OPEN(
       "Open, not overdue",
-      "An action is in progress if it was neither done nor past its due date at the end of the period."),
+      "An action is in progress if it was neither signed off nor past its due date at the end of the period."),
   ACTIONS_OVERDUE(
       "Overdue",
-      "An action is overdue if it was past its due date and not done at the end of the period."),
+      "An action is overdue if it was past its due date and not signed off at the end of the period."),
   IMPACT_CHECKED(
       "Impact checked",
       "An action checked in the period counts once, by its latest result, whenever it was completed.");

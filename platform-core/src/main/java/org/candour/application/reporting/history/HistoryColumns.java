@@ -185,9 +185,7 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
             "rag, rag status, rag rating, brag, brag status, brag rating, *status",
             Arrays.stream(ActionSummary.Status.values())
                 .filter(
-                    status ->
-                        status != ActionSummary.Status.COMPLETED
-                            && status != ActionSummary.Status.CLOSURE_REQUESTED)
+                    status -> status != ActionSummary.Status.COMPLETED && !status.awaitsSignOff())
                 .map(status -> new ImportOption(code(status), status.label()))
                 .toList()),
         column(

@@ -66,10 +66,10 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
         new ActionFilter(
             nonBlank(agency), nonBlank(type), ActionFilter.all().states(), Optional.empty(), false);
     return switch (which) {
-      case OPEN -> all.in(state -> state.isOpen() || state.waits());
+      case OPEN -> all.in(State::isOutstanding);
       case OVERDUE -> all.in(State::isOutstanding).before(today);
       case WAITING -> all.in(State::waits);
-      case CLOSED -> all.in(state -> !state.isOpen() && !state.waits());
+      case CLOSED -> all.in(state -> !state.isOutstanding());
       case ALL -> all;
     };
   }

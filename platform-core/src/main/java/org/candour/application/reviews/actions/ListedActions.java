@@ -23,6 +23,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.actions.CaseActions;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -51,7 +52,7 @@ final class ListedActions {
       return repository().list(request.partnership(), scope, filter);
     }
     // Open actions are few, and their cases' listings cost less to check than their parties.
-    if (filter.states().stream().allMatch(state -> state.isOpen() || state.waits())) {
+    if (filter.states().stream().allMatch(ActionStatus.State::isOutstanding)) {
       List<ActionItem> all = repository().list(request.partnership(), scope.inEveryCase(), filter);
       if (all.size() < ActionRepository.MOST) {
         return visible(all);
@@ -63,7 +64,7 @@ final class ListedActions {
   /** Whether the caller has had an action of their own, or can see one that is not closed. */
   boolean any() {
     return !visible(repository().owned(request.partnership(), scope, SAMPLE)).isEmpty()
-        || !matching(ActionFilter.all().in(state -> state.isOpen() || state.waits())).isEmpty();
+        || !matching(ActionFilter.all().in(ActionStatus.State::isOutstanding)).isEmpty();
   }
 
   private ActionRepository repository() {

@@ -75,7 +75,7 @@ class ReviewSummaryQueryTest {
     PanelFixture panel = PanelFixture.appointed(db);
     String reference = caseWithAction(panel);
     assertThat(read(panel, "manager").reviews().get(0).actions().get(0).isOpen()).isTrue();
-    PanelFixture later = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(20)));
+    PanelFixture later = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(5)));
     done(
         later
             .casework()
@@ -87,11 +87,16 @@ class ReviewSummaryQueryTest {
                     "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "It is in use."),
                 CommandOptions.now()));
 
+    later = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(20)));
+    later.onCase(
+        "manager", reference, new ActionCommand.AnswerAction("action-1", true, Optional.empty()));
+
     ReviewSummaries rebuilt = read(later, "manager");
 
     ReviewSummary review = rebuilt.reviews().get(0);
     assertThat(read(later, "manager").reviews()).as("as stored").containsExactly(review);
     assertThat(review.recommendations()).hasSize(1);
+    assertThat(review.actions().get(0).done()).as("when signed off").contains(AGREED.plusDays(20));
     assertThat(review.actions().get(0).onTime()).contains(false);
     assertThat(review.actions().get(0).agreed()).isEqualTo(AGREED);
     ReviewSummaries before = rebuilt.asAt(AGREED.plusDays(19));

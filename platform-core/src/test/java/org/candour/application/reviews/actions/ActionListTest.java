@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -146,6 +148,31 @@ class ActionListTest {
             other + " " + action);
       }
     }
+  }
+
+  @Test
+  void stay_overdue_until_whoever_is_now_in_the_business_unit_signs_them_off(TestStore db) {
+    Agreed all = Agreed.on(db);
+    done(all.reports("officer", "action-2", Progress.DONE));
+    PanelFixture panel = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(20)));
+    panel.appoint("successor", "council", "post", Optional.of("manager"));
+    for (String person : List.of("officer", "manager")) {
+      panel.onCase(
+          "successor",
+          all.reference(),
+          new AccessCommand.DeclareConflict(new PersonId(person), "A neighbour."));
+    }
+    Agreed later = new Agreed(panel, all.reference());
+    ActionSearchCriteria overdue = new ActionSearchCriteria("", "", ProgressFilter.OVERDUE, "");
+    assertEquals(List.of("Answer within an hour."), later.seenBy("successor", overdue));
+    assertEquals(List.of("action-2"), later.ownOf("successor"));
+
+    panel.onCase(
+        "successor",
+        all.reference(),
+        new ActionCommand.AnswerAction("action-2", true, Optional.empty()));
+
+    assertEquals(List.of(), later.seenBy("successor", overdue));
   }
 
   @Test

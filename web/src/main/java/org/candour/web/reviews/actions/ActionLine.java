@@ -172,7 +172,10 @@ public record ActionLine(
           new Badge(
               due.look() == Badge.Look.OVER ? Badge.Look.OVER : Badge.Look.RISK,
               "Cannot be completed, awaiting sign-off. " + due.text());
-      case DONE -> new Badge(Badge.Look.RISK, state.displayText());
+      case DONE ->
+          due.look() == Badge.Look.OVER
+              ? new Badge(due.look(), state.displayText() + ". " + due.text())
+              : new Badge(Badge.Look.RISK, state.displayText());
       case ACCEPTED -> new Badge(Badge.Look.DONE, state.displayText());
       case GIVEN_UP -> new Badge(Badge.Look.REST, state.displayText());
     };
