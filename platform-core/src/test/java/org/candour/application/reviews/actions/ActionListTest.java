@@ -157,10 +157,12 @@ class ActionListTest {
     PanelFixture panel = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(20)));
     panel.appoint("successor", "council", "post", Optional.of("manager"));
     for (String person : List.of("officer", "manager")) {
-      panel.onCase(
-          "successor",
-          all.reference(),
-          new AccessCommand.DeclareConflict(new PersonId(person), "A neighbour."));
+      var conflict = new AccessCommand.DeclareConflict(new PersonId(person), "A neighbour.");
+      done(
+          panel
+              .casework()
+              .access()
+              .execute(panel.user("successor"), all.reference(), conflict, CommandOptions.now()));
     }
     Agreed later = new Agreed(panel, all.reference());
     ActionSearchCriteria overdue = new ActionSearchCriteria("", "", ProgressFilter.OVERDUE, "");
