@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.MeetingTask;
@@ -641,11 +642,20 @@ public final class StepReader {
     // Even a weakly enforced rule fixes the order, so skipping ahead requires a reason.
     boolean weak = step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0;
     Rule rule = weak ? step.rule().at(Enforcement.REFUSE_UNLESS_REASON) : step.rule();
-    if (rule.national() && any.stream().noneMatch(awaited -> awaited.step().rule().national())) {
-      // No national rule asks for a local step.
+    if (rule.national()
+        && step.signsOffDocument()
+        && any.stream().map(StepStatus::step).allMatch(StepReader::isLocalAddition)) {
+      // A national sign-off needs its document. Any other step before it is a local requirement.
       rule = first.step().rule().enforcedAs(rule);
     }
     return Reason.of(rule, message).withRemedy("Record " + names + " first.");
+  }
+
+  private static boolean isLocalAddition(Step step) {
+    return !step.rule().national()
+        && (step.signsOffDocument()
+            || step.questions().stream()
+                .noneMatch(ask -> ask.field().kind() == FieldKind.DOCUMENT));
   }
 
   private static String describe(State state) {

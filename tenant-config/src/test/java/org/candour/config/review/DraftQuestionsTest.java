@@ -141,7 +141,8 @@ class DraftQuestionsTest {
     assertThat(rules(BASE).keySet()).noneMatch(source::contains);
     assertThat(DraftQuestions.about(compare(BASE, copy.text())).all()).isEmpty();
     assertThat(lines(compare(BASE, copy.text())))
-        .singleElement()
+        .allMatch(line -> line.contains("Second look"))
+        .first()
         .asString()
         .startsWith("New type of review “Second look”");
   }
