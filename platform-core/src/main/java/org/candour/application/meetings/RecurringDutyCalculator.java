@@ -54,6 +54,14 @@ public record RecurringDutyCalculator(
   /** The pseudo-step of a deadline row for a required meeting. No duty has this id. */
   public static final String MEETING = "next meeting";
 
+  /** The same for the oldest meeting that a body has missed since it last met. */
+  private static final String MISSED_MEETING = "missed meeting";
+
+  /** Whether a deadline row is for a meeting, whether required or missed. */
+  public static boolean isMeeting(DueRow row) {
+    return row.step().equals(MEETING) || row.step().equals(MISSED_MEETING);
+  }
+
   private LocalDate today() {
     return LondonTime.dayOf(now);
   }
@@ -266,10 +274,7 @@ public record RecurringDutyCalculator(
       return;
     }
     DutyHistory history = history(framework, body, journal.entries());
-    Stream<DueRow> meetings =
-        programme(body, history).stream()
-            .flatMap(
-                recurring -> row(recurring, MEETING, state(recurring, body, history)).stream());
+    Stream<DueRow> meetings = meetingRows(body, history);
     List<RecurringObligation> statuses = dutyStatuses(framework, body, history);
     Stream<DueRow> duties =
         duties(framework, body)
@@ -287,6 +292,25 @@ public record RecurringDutyCalculator(
     tx.dueDates()
         .replace(
             partnership, Ids.ofBody(body), Stream.concat(meetings, duties).distinct().toList());
+  }
+
+  /** A missed meeting is nobody's task, because the next one is. */
+  private Stream<DueRow> meetingRows(String body, DutyHistory history) {
+    List<RecurringObligation> programme = programme(body, history);
+    return Stream.concat(
+        programme.stream()
+            .filter(meeting -> meeting.expected().open())
+            .flatMap(meeting -> row(meeting, MEETING, state(meeting, body, history)).stream()),
+        RecurringObligation.oldestOutstanding(programme, body)
+            .filter(meeting -> !meeting.expected().open())
+            .flatMap(missed -> row(missed, MISSED_MEETING, DueRow.DORMANT))
+            .stream());
+  }
+
+  /** Returns the ids of the bodies that have deadline rows. */
+  static Stream<String> withRecurringWork(Framework framework) {
+    return Stream.concat(framework.bodies().keySet().stream(), Stream.of(BodyFile.NO_BODY))
+        .filter(body -> hasRecurringWork(framework, body));
   }
 
   private static boolean hasRecurringWork(Framework framework, String body) {
@@ -335,9 +359,6 @@ public record RecurringDutyCalculator(
   void rebuildAll() {
     framework()
         .ifPresent(
-            f ->
-                Stream.concat(f.bodies().keySet().stream(), Stream.of(BodyFile.NO_BODY))
-                    .filter(body -> hasRecurringWork(f, body))
-                    .forEach(body -> rebuildDeadlines(f, body, journal(body))));
+            f -> withRecurringWork(f).forEach(body -> rebuildDeadlines(f, body, journal(body))));
   }
 }

@@ -12,8 +12,8 @@ import org.candour.domain.rule.Rule;
  * @param id the id of the body that has to meet, or of the duty
  * @param responsibleParty the code of the responsible party
  * @param owesName that party's display name
- * @param outstanding whether it is still owed; a missed duty is, until it is done for that period
- *     or a later one
+ * @param outstanding whether it is still owed; a missed one is, until it is done for that period or
+ *     a later one
  */
 public record RecurringObligation(
     String id,

@@ -87,9 +87,7 @@ public record RecurringObligationCalculator(
                     duty.owner().code(),
                     duty.owner().name(),
                     withClosure(expected),
-                    expected.open()
-                        || (expected.state() == ExpectedOccurrence.State.MISSED
-                            && done.stream().noneMatch(expected.by()::isBefore))))
+                    isOutstanding(expected, done)))
         .toList();
   }
 
@@ -106,6 +104,8 @@ public record RecurringObligationCalculator(
             history.occasions(),
             history.live(),
             calendar);
+    List<LocalDate> held =
+        meetings.stream().map(MeetingProgramme.Held::day).filter(day::isAfter).toList();
     return occurrences.stream()
         .map(
             expected ->
@@ -116,8 +116,14 @@ public record RecurringObligationCalculator(
                     "body:" + body,
                     constitution.body().name(),
                     withClosure(expected),
-                    expected.open()))
+                    isOutstanding(expected, held)))
         .toList();
+  }
+
+  private static boolean isOutstanding(ExpectedOccurrence expected, List<LocalDate> done) {
+    return expected.open()
+        || (expected.state() == ExpectedOccurrence.State.MISSED
+            && done.stream().noneMatch(expected.by()::isBefore));
   }
 
   private ExpectedOccurrence withClosure(ExpectedOccurrence expected) {
