@@ -132,7 +132,7 @@ paths:
     get:
       operationId: listLateWork
       tags: [matters]
-      summary: List what is late, delayed, postponed or dropped today
+      summary: List what is late or waiting today
       description: >
         Covers every year and stage, by kind and then oldest first. It leaves out any case in which the caller has a
         conflict of interest, or that they are auditing blind. Not found for agency contacts and reviewers.
@@ -657,15 +657,15 @@ components:
     LateList:
       x-record: org.candour.api.reporting.board.LateListResponse
       properties:
-        droppedSince: { description: "The board's last meeting. Without one, every dropped action is listed." }
+        droppedSince: { description: "The board's last meeting at which attendance was recorded. Without one, every dropped action is listed." }
     LateItem:
       x-record: org.candour.api.reporting.board.LateListResponse$ItemResponse
       properties:
         kind: { description: "`referral`, `review`, `action`, `recurring-task` or `business`. More may be added." }
         source: { description: "The review's published title, or else its reference." }
-        title: { description: "Left out, with the owner and reason, if the caller cannot open the record." }
+        title: { description: "Left out for an action that the caller cannot open. Only those who can open a record get its reason." }
         due: { description: "The date that is now planned. Work that missed an earlier date stays overdue." }
-        status: { description: "`overdue`, `delayed`, `past-target`, `postponed` or `dropped`. More may be added." }
+        status: { description: "`overdue`, `delayed`, `past-target`, `waiting`, `challenged`, `awaiting-sign-off`, `postponed` or `dropped`. More may be added." }
     OverviewMeasure:
       x-record: org.candour.api.reporting.board.BoardOverviewResponse$MeasureResponse
       properties:

@@ -87,6 +87,7 @@ final class TableGrants {
     rights.put("case_summary", NO_DELETE);
     rights.put("job_visit", NO_DELETE);
     rights.put("referral_tally", NO_DELETE);
+    rights.put("board_figures", NO_DELETE);
     rights.put("past_review", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("past_item", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("own_note", Set.of("SELECT", "INSERT", "DELETE"));

@@ -76,7 +76,7 @@ class ExtendedReviewTest {
             .items()
             .get(0);
     assertThat(item.statusText()).endsWith("after a missed deadline");
-    assertThat(item.reason()).contains(StepDeadline.missedText(first));
+    assertThat(item.dates().orElseThrow().binding()).isEqualTo(first);
     assertThat(item.dates().orElseThrow().first()).isEqualTo(first);
   }
 

@@ -68,7 +68,8 @@ public final class HistoryRows {
         .put(
             partnership,
             tx.cases().byId(partnership, caseId).orElseThrow(),
-            new CaseSummary(List.of(onTime(caseId)), Map.of(), false, Optional.empty(), List.of()));
+            new CaseSummary(
+                List.of(onTime(caseId)), Map.of(), false, false, Optional.empty(), List.of()));
   }
 
   private static ReviewSummary onTime(String caseId) {
@@ -91,6 +92,17 @@ public final class HistoryRows {
         Optional.of(DAY),
         Optional.empty(),
         List.of(),
-        List.of());
+        List.of(
+            new ActionSummary(
+                "a",
+                false,
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                ActionSummary.Status.CLOSED,
+                Optional.empty(),
+                Optional.empty(),
+                DAY,
+                Optional.empty())));
   }
 }

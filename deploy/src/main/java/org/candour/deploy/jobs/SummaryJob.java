@@ -6,19 +6,25 @@ import java.time.Instant;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.people.partnerships.PartnershipService;
+import org.candour.application.reporting.board.BoardOverviewService;
 
 /**
- * Rebuilds the summaries of cases that have changed, so that few are left for the next reader of a
- * chart or report.
+ * Rebuilds the summaries of cases that have changed, and the board's figures, so that little is
+ * left for the next reader.
  */
 @SingletonBean
 public class SummaryJob extends SweepJob {
   private final PartnershipService partnershipService;
+  private final BoardOverviewService boardOverviewService;
 
   @Inject
-  public SummaryJob(SweepRunner runner, PartnershipService partnershipService) {
+  public SummaryJob(
+      SweepRunner runner,
+      PartnershipService partnershipService,
+      BoardOverviewService boardOverviewService) {
     super(runner);
     this.partnershipService = partnershipService;
+    this.boardOverviewService = boardOverviewService;
   }
 
   @Override
@@ -39,6 +45,7 @@ public class SummaryJob extends SweepJob {
   @Override
   protected Instant visit(PartnershipActivity activity, Instant now) {
     partnershipService.backfillSummaries(activity.partnership());
+    boardOverviewService.refreshFigures(activity.partnership());
     return activity.nextDay(now);
   }
 }

@@ -50,7 +50,7 @@ class WaysOutTest {
                   "SharedTexts"),
           "they read only ids, dates and counts",
               Set.of(
-                  "AnsweringGroups",
+                  "ActionOwnership",
                   "BusinessLists",
                   "LearningNotifier",
                   "MeetingActionsMatter",

@@ -72,6 +72,7 @@ final class BudgetPartnership implements AutoCloseable {
             runtime.user(),
             runtime.password(),
             2);
+    countFigures();
   }
 
   /**
@@ -111,6 +112,15 @@ final class BudgetPartnership implements AutoCloseable {
   void multiplyHistory(int times) throws SQLException {
     copier.multiplyHistory(COPY, times);
     updateStatistics();
+    countFigures();
+  }
+
+  /** The copies bypass the repositories, so this does what they and the hourly job would. */
+  private void countFigures() throws SQLException {
+    try (Connection connection = database.connect()) {
+      PartnershipCopier.execute(connection, "update board_figures set revision = revision + 1");
+    }
+    newNode().boardOverview().refreshFigures(PartnershipCopier.partnership(COPY));
   }
 
   /** Statistics from every page, where the server would sample, give the same plans each time. */

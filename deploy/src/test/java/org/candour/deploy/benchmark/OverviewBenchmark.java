@@ -17,7 +17,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
-import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.learning.Themes;
@@ -87,7 +87,7 @@ class OverviewBenchmark {
   }
 
   private String overview(Casework casework, TenantUser user) {
-    BoardOverview overview = casework.boardOverview().view(user, Optional.empty()).orElseThrow();
+    BoardOverviewService.Position overview = casework.boardOverview().today(user).orElseThrow();
     return templates.render(
         "board/overview.vm",
         Map.of(

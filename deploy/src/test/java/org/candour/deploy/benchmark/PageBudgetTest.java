@@ -47,6 +47,7 @@ class PageBudgetTest {
       Set.of("home", "tasks", "cases", "actions", "meetings");
 
   private static final int MOST_ROWS_FROM_PROJECTIONS = 1_000;
+  private static final int MOST_ROWS_OF_OVERVIEW = 2_000;
   private static final double MARGIN = 1.1;
   private static final int GROWTH = 10;
 
@@ -195,13 +196,17 @@ class PageBudgetTest {
     List<String> faults = new ArrayList<>();
     COSTS.forEach(
         (request, before) -> {
-          if (request.isFromProjections()) {
+          if (request.isFromProjections() || request.page() == Page.OVERVIEW) {
             Cost after = explained(request, "tenfold history");
             Check check = new Check(request, faults);
-            check.exactly("assessments", before.assessments(), 0);
-            check.about("rows", before.rows(), MOST_ROWS_FROM_PROJECTIONS);
+            if (request.isFromProjections()) {
+              check.exactly("assessments", before.assessments(), 0);
+              check.about("rows", before.rows(), MOST_ROWS_FROM_PROJECTIONS);
+            } else {
+              assertThat(after.rows()).as(request.name()).isLessThan(MOST_ROWS_OF_OVERVIEW);
+            }
             check.exactly("status after growth", after.status(), before.status());
-            check.exactly("assessments after growth", after.assessments(), 0);
+            check.exactly("assessments after growth", after.assessments(), before.assessments());
             check.about("rows after growth", after.rows(), before.rows());
             check.about(
                 "statements after growth", after.statements().size(), before.statements().size());

@@ -74,15 +74,10 @@ class BoardOverviewTest {
   }
 
   @Test
-  void says_no_reviews_rather_than_zero_per_cent() {
-    BoardOverview empty = view(user("stockport", "ben-yardley"), "2026-04");
-
-    assertThat(page(empty))
-        .contains(
-            "No full reviews are under way",
-            "No referral was due to be considered",
-            "Import your history")
-        .doesNotContain("0%");
+  void omits_every_empty_part() {
+    assertThat(page(user("stockport", "ben-yardley")))
+        .contains("Nothing is overdue")
+        .doesNotContain("Late or waiting", "to decide", "The last 12 months");
   }
 
   @Test
@@ -98,12 +93,7 @@ class BoardOverviewTest {
     assertThat(overview.topics().liveReviews().rows())
         .hasSize(1)
         .allMatch(row -> row.get(0).startsWith("MK-") && !row.get(3).equals("Not set"));
-    assertThat(page(overview))
-        .contains(
-            "Months since the decision to review",
-            "To decide",
-            "Late, delayed, postponed or dropped",
-            "the same for every reader");
+
     assertThat(view(MEMBER, "2026-04").charts().toString())
         .contains("1 full review is under way")
         .doesNotContain(overview.topics().liveReviews().rows().get(0).get(0));
@@ -197,7 +187,8 @@ class BoardOverviewTest {
 
     assertThat(text(whole))
         .contains(risk + " (RISK-2026-0001)", "Audit the rota.", "Not quoted")
-        .doesNotContain(name, "Restricted", "not shown");
+        .doesNotContain(name);
+    assertThat(page(MK)).contains("Audit the rota.", "Not quoted").doesNotContain(name);
     assertThat(overviews.paperWith(MK, "We remember " + name + "."))
         .asString()
         .contains("Remove the name");
@@ -205,9 +196,8 @@ class BoardOverviewTest {
         .as("for the owner of these two actions")
         .contains("Audit the rota.", "Not quoted")
         .doesNotContain(name);
-    assertThat(overdueDates(restricted))
-        .isEqualTo(overdueDates(whole))
-        .hasSize(overviews.overdueActions(MK).orElseThrow().count());
+    assertThat(restricted.passages().get(0)).isEqualTo(whole.passages().get(0));
+    assertThat(overdueDates(whole)).hasSize(overviews.overdueActions(MK).orElseThrow().count());
   }
 
   @Test
@@ -219,16 +209,15 @@ class BoardOverviewTest {
             "Finish these.",
             "Grace Adeyemi",
             "How we count");
-    assertThat(overviews.takesChairText(user("mk-together", "helen-marsh"))).isTrue();
+    assertThat(overviews.takesChairText(user("mk-together", "helen-marsh"))).contains(true);
     assertThat(overviews.paperWith(MK, "x".repeat(5_001))).asString().contains("Shorten");
     assertThat(overviews.paperWith(MEMBER, "All is well.")).isInstanceOf(Outcome.Refused.class);
   }
 
   @Test
-  void a_members_board_paper_counts_the_decisions_that_they_cannot_open() {
+  void a_members_board_paper_names_the_decisions_that_they_cannot_open() {
     assertThat(text(paper(user("mk-together", "owen-pritchard"), false)))
-        .contains("For the board to decide", "1 item is not shown in this copy")
-        .doesNotContain("RISK-");
+        .contains("For the board to decide", "Assurance risk (RISK-2026-0001)");
   }
 
   @Test
@@ -262,7 +251,7 @@ class BoardOverviewTest {
         .contains(List.of("Sexual abuse", "0", "0", "1"));
     assertThat(
             List.of(
-                page(view(MEMBER, "2015-04")),
+                view(MEMBER, "2015-04").toString(),
                 overviews.paper(MK, Optional.of("2015-04"), true).orElseThrow().toString()))
         .allSatisfy(
             shown ->
@@ -344,7 +333,7 @@ class BoardOverviewTest {
     assertThat(after.entries()).hasSize(before.entries().size() - 1);
     assertThat(after.unopened()).isEqualTo(before.unopened() + 1);
     assertThat(after.totals()).isEqualTo(before.totals());
-    assertThat(page(view(director, "2026-04"))).doesNotContain(reference);
+    assertThat(page(director) + view(director, "2026-04")).doesNotContain(reference);
   }
 
   @Test
@@ -375,18 +364,16 @@ class BoardOverviewTest {
     BoardOverview overview = view(chair, "2026-04");
     assertThat(overview.topics().actions().headline()).endsWith("owns all 2 overdue actions");
     assertThat(overview.topics().themes().headline()).contains("came up in 2 reviews");
-    assertThat(page(overview) + page(view(chair, "2025-04")))
-        .contains("2 overdue actions")
-        .doesNotContain("OLD-", "/history", "See the actions");
+    assertThat(page(chair) + view(chair, "2025-04"))
+        .contains("2 actions from past reviews")
+        .doesNotContain("OLD-", "/history");
     ReviewLog log = overviews.log(chair, Optional.empty()).orElseThrow();
     assertThat(fixture.render(log.caller(), "board/log.vm", ReviewLogPage.of(log)))
         .contains("Past review")
         .doesNotContain("OLD-", "/history");
 
-    assertThat(page(view(unit, "2026-04")))
-        .contains("/history?actions")
-        .doesNotContain("See the actions");
-    Caller manager = view(unit, "2026-04").caller();
+    assertThat(page(unit)).contains("/history/", "Agree a protocol.");
+    Caller manager = overviews.today(unit).orElseThrow().caller();
     assertThat(
             fixture.render(
                 manager,
@@ -485,10 +472,9 @@ class BoardOverviewTest {
     return paper.passages().stream()
         .flatMap(
             passage ->
-                passage instanceof Passage.StatusTable table
+                passage instanceof Passage.StatusTable table && table.name().startsWith("Actions")
                     ? table.groups().stream()
                     : Stream.<Passage.StatusTable.Group>empty())
-        .filter(group -> group.heading().equals("Actions"))
         .flatMap(group -> group.rows().stream())
         .filter(Passage.StatusTable.Row::urgent)
         .map(Passage.StatusTable.Row::date)
@@ -496,7 +482,7 @@ class BoardOverviewTest {
   }
 
   private static String firstType(TenantUser user) {
-    return view(user, "2026-04").caller().framework().caseTypes().stream()
+    return overviews.today(user).orElseThrow().caller().framework().caseTypes().stream()
         .filter(type -> !PastReviewSummariser.outcomes(type).isEmpty())
         .findFirst()
         .orElseThrow()
@@ -507,7 +493,8 @@ class BoardOverviewTest {
     return overviews.view(user, Optional.of(year)).orElseThrow();
   }
 
-  private static String page(BoardOverview overview) {
+  private static String page(TenantUser reader) {
+    BoardOverviewService.Position overview = overviews.today(reader).orElseThrow();
     return fixture.render(overview.caller(), "board/overview.vm", BoardOverviewPage.of(overview));
   }
 }

@@ -65,7 +65,7 @@ class DemoAnyDayTest {
 
   private static void assertOverviewHasFigures(Casework casework) {
     BoardOverview overview = casework.boardOverview().view(MANAGER, Optional.empty()).orElseThrow();
-    assertThat(overview.sparse()).isFalse();
+
     // timeliness counts one year's decisions, and there are none on its first day
     Optional<String> lastYear = Optional.of(overview.year().previous().id());
     Chart timeliness =

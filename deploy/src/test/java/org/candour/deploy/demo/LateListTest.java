@@ -13,20 +13,21 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
 import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
+import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.RecurringDutyProjector;
-import org.candour.application.reporting.board.PaperDrafter;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateItem.Kind;
@@ -34,12 +35,14 @@ import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.DelayKind;
+import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
-import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.assurance.scrutiny.ScrutinyLatePage;
@@ -85,13 +88,19 @@ class LateListTest {
                     && item.dates().orElseThrow().first().getYear() == 2026);
     assertThat(list.ofKind(Kind.RECURRING_TASK))
         .map(LateItem::id)
-        .contains("child-death-highlights")
+        .contains("child-death-highlights", "body:mktsp")
         .doesNotHaveDuplicates();
     assertThat(paper(Optional.empty())).isEqualTo(list);
     assertThat(paper(Optional.of("child-death")).items())
         .isNotEmpty()
         .noneMatch(item -> item.kind() == Kind.REVIEW);
-    assertThat(list(MEMBER).counts()).isEqualTo(list.counts());
+    assertThat(paper(Optional.of("review-group")).items())
+        .flatMap(LateItem::tasks)
+        .isNotEmpty()
+        .allMatch(task -> task.owner().contains("Review Group"));
+    assertThat(list(MEMBER).items())
+        .map(LateItem::tasks)
+        .isEqualTo(list.items().stream().map(LateItem::tasks).toList());
     assertThat(fixture.casework.late().list(user("mk-together", "nina-calloway"))).isEmpty();
   }
 
@@ -123,7 +132,10 @@ class LateListTest {
         .read(
             UNIT,
             request ->
-                new ReviewSummaryQuery(request).readUnfinished(Set.of(), false).cases().size())
+                new ReviewSummaryQuery(request)
+                    .readUnfinished(Set.of(), false, Optional.empty())
+                    .cases()
+                    .size())
         .orElseThrow();
   }
 
@@ -163,11 +175,13 @@ class LateListTest {
     advance(2);
 
     assertThat(review(UNIT).statusText()).endsWith("for an inquest");
-    assertThat(review(UNIT).reason())
-        .contains("The coroner has yet to sit.", "should have been reviewed");
+    assertThat(review(UNIT).reason()).contains("The coroner has yet to sit.");
+    assertThat(review(UNIT).tasks())
+        .anyMatch(
+            task -> task.name().equals("Review the delay") && task.standing() == Standing.OVERDUE);
     LateItem restricted = review(MEMBER);
-    assertThat(restricted.title() + restricted.owner() + restricted.reason()).isEmpty();
-    assertThat(restricted.statusText()).doesNotContain("inquest");
+    assertThat(restricted.reason()).isEmpty();
+    assertThat(restricted.statusText()).endsWith("for an inquest");
     assertThat(restricted.path()).isEmpty();
 
     execute(
@@ -232,20 +246,35 @@ class LateListTest {
         .contains("Agree or refuse to close an action");
 
     execute(new ActionCommand.AnswerAction(id, true, Optional.empty()));
+    MeetingView booked =
+        done(
+            fixture
+                .casework
+                .meetings()
+                .call(
+                    UNIT,
+                    "mktsp",
+                    new OnDate(TODAY.plusDays(2)),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()));
+    advance(1);
+    assertThat(action().orElseThrow().reason()).isEqualTo("The funding ended.");
+    advance(1);
+    assertThat(action()).as("after a meeting that was only booked").isPresent();
     done(
         fixture
             .casework
             .meetings()
-            .call(
+            .execute(
                 UNIT,
                 "mktsp",
-                new OnDate(TODAY.plusDays(2)),
-                MeetingMode.IN_ROOM,
+                booked.status().meeting(),
+                new AttendanceCommand.Arrive(
+                    new PersonId("helen-marsh"),
+                    AttendanceClass.MEMBER,
+                    MeetingMode.IN_ROOM,
+                    Optional.empty()),
                 CommandOptions.now()));
-    advance(1);
-    assertThat(action().orElseThrow().reason())
-        .isEqualTo("The funding ended. Closure signed off on 11 June 2026.");
-    advance(1);
     assertThat(action()).isEmpty();
   }
 
@@ -274,6 +303,35 @@ class LateListTest {
         .doesNotContain("Private title");
   }
 
+  @Test
+  void lists_a_challenge_at_once_even_in_a_closed_case() throws Exception {
+    fixture.demo.runScripts(UNIT.partnership(), "page-budget");
+    String closed =
+        fixture.casework.lists().cases(UNIT, "", 1).rows().stream()
+            .filter(row -> row.status().equals("concluded"))
+            .findFirst()
+            .orElseThrow()
+            .reference();
+    done(
+        fixture
+            .casework
+            .cases()
+            .execute(
+                user("mk-together", "imran-qureshi"),
+                closed,
+                new ScrutinyCommand.NoteScrutiny(
+                    ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why no review?"),
+                CommandOptions.now()));
+
+    assertThat(list(MEMBER).items())
+        .filteredOn(item -> item.reference().equals(closed))
+        .map(LateItem::standing)
+        .containsExactly(Standing.CHALLENGED);
+    assertThat(boardPaper(MEMBER))
+        .contains("Answer the scrutineer’s challenge")
+        .doesNotContain("Why no review");
+  }
+
   private void advance(long days) {
     fixture.advance(Duration.ofDays(days));
     new RecurringDutyProjector(fixture.installation.store(), fixture.demo.cache, fixture.demo.clock)
@@ -296,7 +354,12 @@ class LateListTest {
   private LateList list(TenantUser reader) {
     LateCounts counts = fixture.casework.late().counts(reader).orElseThrow();
     LateList list = fixture.casework.late().list(reader).orElseThrow();
-    assertThat(counts).isEqualTo(list.counts());
+    assertThat(counts)
+        .isEqualTo(
+            LateCounts.of(
+                list.items().stream()
+                    .filter(item -> item.standing() != Standing.DROPPED)
+                    .toList()));
     return list;
   }
 
@@ -357,22 +420,9 @@ class LateListTest {
   private String boardPaper(TenantUser reader) {
     return fixture
         .casework
-        .late()
-        .queries()
-        .read(
-            reader,
-            request -> {
-              ReviewSummaryQuery summaries = new ReviewSummaryQuery(request);
-              return new PaperDrafter(
-                      request, summaries.read(), Optional.empty(), summaries.isAuditingBlind())
-                  .whole(ReportPeriod.yearTo(TODAY)).stream()
-                      .map(
-                          block ->
-                              block.heading()
-                                  + block.lines().stream().map(line -> line.cells()).toList()
-                                  + block.note())
-                      .collect(Collectors.joining());
-            })
-        .orElseThrow();
+        .boardOverview()
+        .paper(reader, Optional.empty(), false)
+        .orElseThrow()
+        .toString();
   }
 }

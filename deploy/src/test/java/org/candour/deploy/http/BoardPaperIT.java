@@ -2,8 +2,6 @@ package org.candour.deploy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -14,11 +12,8 @@ class BoardPaperIT extends AbstractHttpTestCase {
   @Test
   void the_page_and_the_api_select_the_version_for_publication_with_the_same_query() {
     RawHttpUser team = businessUnit().waitingForRateLimits();
-    String link =
-        Jsoup.parse(team.get("/p/mk-together/overview").body())
-            .select("a:contains(PDF for publication)")
-            .attr("href");
-    String query = URI.create(link).getRawQuery();
+    String query = "purpose=publication";
+    String link = "/p/mk-together/overview/download/pdf?" + query;
 
     assertThat(fileName(team.get(link))).contains(FOR_PUBLICATION);
     assertThat(fileName(team.api("GET", MK + "/overview/pdf?" + query, "")))

@@ -188,7 +188,7 @@ class IdleJobsTest {
                 casework.mail(),
                 casework.partnerships(),
                 config),
-            new SummaryJob(sweeps, casework.partnerships()),
+            new SummaryJob(sweeps, casework.partnerships(), casework.boardOverview()),
             deadlines,
             new DeadlineCheckJob(sweeps, deadlines),
             new TreeHeadSigningJob(store, signer, restore, clock, config),

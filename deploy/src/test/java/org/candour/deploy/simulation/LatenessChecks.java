@@ -13,21 +13,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Register;
 import org.candour.domain.time.DueDates;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.Task;
 
 /** Compares every place that names late work with the tally of what was neglected. */
 final class LatenessChecks {
   private static final DateTimeFormatter IN_PAPER =
       DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
+
+  /** These lapse or can be skipped, apart from a challenge, which is listed at once. */
+  private static final Set<Task.Kind> NOT_OWED =
+      Set.of(
+          Task.Kind.BOOK_AHEAD, Task.Kind.SEND_PACK, Task.Kind.COMMENT, Task.Kind.ANSWER_CHALLENGE);
 
   private final World world;
   private final Neglect neglect;
@@ -52,12 +66,17 @@ final class LatenessChecks {
     this.after = after;
     LateList list = world.casework().late().list(manager).orElseThrow();
     reviews(list);
+    world.tally().cases().forEach(reference -> tasks(list, CaseState.read(world, reference)));
     actions(list);
     nothingSlipsAway(list);
     same(
         "Home",
         List.of(world.casework().home().today(manager, false).orElseThrow().late().orElseThrow()),
-        List.of(list.counts()));
+        List.of(
+            LateCounts.of(
+                list.items().stream()
+                    .filter(item -> item.standing() != LateItem.Standing.DROPPED)
+                    .toList())));
     paper(manager, list);
     new Readers(world).scrutineer().ifPresent(reader -> paper(reader, list));
   }
@@ -67,8 +86,12 @@ final class LatenessChecks {
     List<LateItem> listed = list.ofKind(LateItem.Kind.REVIEW);
     same(
         "Overdue reviews",
-        listed.stream().filter(LatenessChecks::isOverdue).map(LateItem::reference).toList(),
-        expected);
+        listed.stream()
+            .filter(LatenessChecks::isOverdue)
+            .map(LateItem::reference)
+            .distinct()
+            .toList(),
+        Stream.concat(expected.stream(), neglect.unreviewedDelays()).distinct().toList());
     same(
         "Delayed reviews",
         listed.stream()
@@ -95,24 +118,110 @@ final class LatenessChecks {
         expected);
   }
 
+  /**
+   * Each step that is overdue, or has waited too long, is listed under the owner that the policy
+   * names.
+   */
+  private void tasks(LateList list, CaseState state) {
+    List<LateTask> listed =
+        list.ofKind(LateItem.Kind.REVIEW).stream()
+            .filter(item -> item.reference().equals(state.reference()))
+            .flatMap(item -> item.tasks().stream())
+            .toList();
+    Set<List<Object>> overdue = new HashSet<>();
+    for (ReviewStatus review : state.assessment().all()) {
+      for (StepStatus step : review.steps()) {
+        step.due().stream()
+            .filter(due -> !due.target() && due.state() == StepDeadline.State.OVERDUE)
+            .forEach(
+                due ->
+                    overdue.add(
+                        List.of(
+                            due.stepName(),
+                            plain(
+                                due.agency()
+                                    .map(this::policyName)
+                                    .orElse(step.step().owner().name())))));
+      }
+    }
+    neglect
+        .unreviewedDelays()
+        .filter(state.reference()::equals)
+        .forEach(any -> overdue.add(List.of("Review the delay", "business unit")));
+    same(
+        "Overdue tasks of " + state.reference(),
+        listed.stream()
+            .filter(task -> task.standing() == LateItem.Standing.OVERDUE)
+            .map(task -> List.of(task.name(), plain(task.owner())))
+            .distinct()
+            .toList(),
+        overdue);
+    same(
+        "Since when undated tasks have waited in " + state.reference(),
+        listed.stream()
+            .filter(task -> task.standing() == LateItem.Standing.WAITING)
+            .map(task -> task.first().orElseThrow())
+            .distinct()
+            .toList(),
+        state.tasks().stream()
+            .filter(task -> task.dueBefore().isEmpty() && !NOT_OWED.contains(task.kind()))
+            .filter(task -> task.kind() != Task.Kind.CHASE || task.timing().from().isEmpty())
+            .map(task -> task.timing().since())
+            .filter(since -> since.plusMonths(3).isBefore(list.day()))
+            .distinct()
+            .toList());
+  }
+
+  private String policyName(String agency) {
+    return register().agencyName(register().agency(agency).flatMap(Agency::parent).orElse(agency));
+  }
+
+  private Register register() {
+    return world.casework().partnerships().caller(manager).orElseThrow().framework().register();
+  }
+
+  private static String plain(String owner) {
+    return owner.toLowerCase(Locale.UK).replaceFirst("^the ", "");
+  }
+
   private void actions(LateList list) {
     LocalDate today = list.day();
     same(
         "Late actions",
         list.ofKind(LateItem.Kind.ACTION).stream()
-            .map(item -> List.of(item.id(), item.dates().orElseThrow().first(), item.standing()))
+            .map(
+                item ->
+                    List.of(
+                        item.id(),
+                        item.dates().orElseThrow().first(),
+                        item.standing(),
+                        item.lead().owner()))
             .toList(),
         neglect.actions().stream()
             .flatMap(
                 action ->
                     action
                         .standing(today)
-                        .map(standing -> List.of(action.id, action.first, standing))
+                        .map(
+                            standing ->
+                                List.of(
+                                    action.id,
+                                    action.first,
+                                    standing,
+                                    register().agencyName(action.agency)))
                         .stream())
             .toList());
     List<String> overdue =
         neglect.actions().stream()
-            .filter(action -> action.standing(today).equals(Optional.of(LateItem.Standing.OVERDUE)))
+            .filter(action -> !action.reference.isEmpty())
+            .filter(
+                action ->
+                    action
+                        .standing(today)
+                        .filter(
+                            Set.of(LateItem.Standing.OVERDUE, LateItem.Standing.AWAITING_SIGN_OFF)
+                                ::contains)
+                        .isPresent())
             .map(action -> action.id)
             .toList();
     same(
@@ -138,10 +247,11 @@ final class LatenessChecks {
         overdue);
   }
 
-  /** A review's row can move to another of its deadlines, which its title then names. */
+  /** A review's row can move to another of its tasks. */
   private void nothingSlipsAway(LateList list) {
     for (LateItem item : list.items()) {
-      String work = String.join(" ", item.reference(), item.id(), item.title());
+      String work =
+          String.join(" ", item.reference(), item.id(), item.lead().name(), item.lead().owner());
       item.dates()
           .map(DueDates::first)
           .ifPresent(
@@ -171,26 +281,27 @@ final class LatenessChecks {
         "The opening of the paper for " + reader.person(),
         paper.subList(0, 1),
         List.of(new Passage.Verdict(list.counts().headline() + ".", list.counts().remainder())));
-    same(
-        "The paper for " + reader.person(),
+    Set<List<Object>> printed =
         paper.stream()
             .filter(Passage.StatusTable.class::isInstance)
             .flatMap(table -> ((Passage.StatusTable) table).groups().stream())
-            .flatMap(group -> group.rows().stream())
-            .map(
-                row ->
-                    List.of(
-                        row.source().isEmpty() ? row.title() : row.source(),
-                        row.date(),
-                        row.urgent()))
-            .toList(),
+            .flatMap(
+                group ->
+                    group.rows().stream()
+                        .filter(Passage.StatusTable.Row::urgent)
+                        .flatMap(
+                            row ->
+                                Stream.of(group.heading().text(), row.detail())
+                                    .map(owner -> List.<Object>of(owner, row.date()))))
+            .collect(Collectors.toSet());
+    same(
+        "The oldest overdue tasks in the paper for " + reader.person(),
+        List.of(),
         list.items().stream()
-            .map(
-                item ->
-                    List.of(
-                        item.reference().isEmpty() ? item.title() : item.reference(),
-                        item.dates().map(dates -> IN_PAPER.format(dates.first())).orElse("Not set"),
-                        isOverdue(item)))
+            .filter(LatenessChecks::isOverdue)
+            .map(item -> item.tasks().get(0))
+            .map(task -> List.<Object>of(task.owner(), IN_PAPER.format(task.first().orElseThrow())))
+            .filter(task -> !printed.contains(task))
             .toList());
   }
 

@@ -80,6 +80,7 @@ class LatenessInvariantTest {
     Neglect.Action done = neglect.agree(first);
     neglect.postpone(neglect.agree(first));
     neglect.delay(first);
+    neglect.importPlan();
     checkOn.accept(reassigned.first);
     checkOn.accept(april.minusDays(7));
 
@@ -87,7 +88,7 @@ class LatenessInvariantTest {
     neglect.reassign(reassigned);
     neglect.askToDrop(dropped);
     neglect.askToDrop(kept);
-    neglect.complete(done);
+    neglect.reportDone(done);
     neglect.overdueCases().forEach(neglect::extend);
     neglect.delay(cases.get(1));
     checkOn.accept(april);

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,8 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateList;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionService;
@@ -30,6 +31,7 @@ import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
@@ -526,24 +528,15 @@ final class ListComparison {
     overview.totals().stream()
         .filter(total -> total.measure() == Measure.ACTIONS_OVERDUE)
         .forEach(total -> overdueActions(total.count()));
-    // Every member sees the late list, and an action's owner sees it without opening its case.
-    Set<String> allowed = new HashSet<>(Set.of("overview#late"));
-    for (JournalSight sight : sights) {
-      sight
-          .actions()
-          .forEach(
-              action ->
-                  allowed.add(
-                      "cases/"
-                          + sight.state.reference()
-                          + "/actions/"
-                          + ActionView.number(action.action())));
-    }
+    // Every member sees a request to close a late action, as they do the late list.
     List<BoardOverview.Item> waiting =
-        overview.waiting().stream().filter(item -> !allowed.contains(item.path())).toList();
+        overview.waiting().stream()
+            .filter(item -> !item.title().contains("close an action"))
+            .toList();
+    LateList late = casework.late().list(user).orElseThrow();
     String everything = line(waiting, overview.changes(), overview.topics().liveReviews().rows());
     LocalDate since = LondonTime.dayOf(now).minusDays(DAYS_OF_CHANGES_IN_OVERVIEW);
-    boolean openActions = false;
+
     for (JournalSight sight : sights) {
       String reference = sight.state.reference();
       List<ReviewStatus> reviews = sight.reviews();
@@ -558,14 +551,25 @@ final class ListComparison {
       if (mustBeNamed || (everything.contains(reference) && !reviews.isEmpty())) {
         expect(Aspect.OVERVIEW, reference, "named");
       }
-      openActions |=
-          sight.actions().stream()
-              .filter(
-                  action -> action.state().isOpen() || action.state() == ActionStatus.State.CANNOT)
-              .anyMatch(
-                  action -> reviews.stream().anyMatch(in -> in.review().equals(action.review())));
+      lateRows(sight, late);
     }
-    serve(Aspect.OVERVIEW, ALL_CASES, "open actions", overview.openActions());
-    expect(Aspect.OVERVIEW, ALL_CASES, "open actions", openActions);
+  }
+
+  /** A blind step hides a row, and only a reader of its review gets a link. */
+  private void lateRows(JournalSight sight, LateList late) {
+    CaseState state = sight.state;
+    for (LateItem item : late.items()) {
+      if (item.reference().equals(state.reference())) {
+        assertThat(Engine.visibleTo(state.file(), state.assessment(), user.person()).hiddenSteps())
+            .as("%s sees %s", user, item)
+            .isEmpty();
+        if (item.kind() == LateItem.Kind.REVIEW && item.path().isPresent()) {
+          assertThat(sight.reviews())
+              .as("%s opens %s", user, item)
+              .map(ReviewStatus::review)
+              .contains(item.id());
+        }
+      }
+    }
   }
 }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -22,6 +21,9 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.DelayKind;
@@ -39,7 +41,7 @@ final class Neglect {
 
   private final World world;
   private final Map<String, Instant> firstDeadlines = new TreeMap<>();
-  private final Set<String> delayed = new TreeSet<>();
+  private final Map<String, LocalDate> delayed = new TreeMap<>();
   private final List<Action> actions = new ArrayList<>();
 
   /** An action, and what has been done to it. */
@@ -49,9 +51,12 @@ final class Neglect {
     final LocalDate first;
     private LocalDate planned;
     private boolean missed;
+    private boolean reportedDone;
+    String agency;
     private TalliedAction.State state = TalliedAction.State.OPEN;
 
-    Action(String reference, String id, LocalDate first) {
+    Action(String reference, String id, LocalDate first, String agency) {
+      this.agency = agency;
       this.reference = reference;
       this.id = id;
       this.first = first;
@@ -64,7 +69,8 @@ final class Neglect {
         case DROPPED -> Optional.of(LateItem.Standing.DROPPED);
         case OPEN ->
             missed || today.isAfter(planned)
-                ? Optional.of(LateItem.Standing.OVERDUE)
+                ? Optional.of(
+                    reportedDone ? LateItem.Standing.AWAITING_SIGN_OFF : LateItem.Standing.OVERDUE)
                 : Optional.of(LateItem.Standing.POSTPONED).filter(any -> planned.isAfter(first));
       };
     }
@@ -79,7 +85,12 @@ final class Neglect {
   }
 
   Set<String> delayed() {
-    return delayed;
+    return delayed.keySet();
+  }
+
+  /** Returns the cases whose delay should have been reviewed by now. */
+  Stream<String> unreviewedDelays() {
+    return delayed().stream().filter(reference -> today().isAfter(delayed.get(reference)));
   }
 
   List<String> overdueCases() {
@@ -125,9 +136,31 @@ final class Neglect {
             .assessment()
             .plan()
             .actions();
-    Action action = new Action(reference, all.get(all.size() - 1).action(), by);
+    Action action = new Action(reference, all.get(all.size() - 1).action(), by, agency(0));
     actions.add(action);
     return action;
+  }
+
+  /** Imports a plan in which some actions are open. Nobody will work on them. */
+  void importPlan() {
+    new Imports(world).loosePlan(Optional.empty());
+    List<PastReview> plans =
+        world
+            .services()
+            .queries()
+            .read(
+                world.cast().manager(),
+                request ->
+                    request.tx().repository(HistoryRepository.class).all(request.partnership()))
+            .orElseThrow();
+    for (PastItem item :
+        plans.stream()
+            .flatMap(plan -> plan.items(PastItem.Kind.ACTION).stream())
+            .filter(each -> each.progress().done().isEmpty())
+            .toList()) {
+      actions.add(
+          new Action("", item.id(), item.progress().due().orElseThrow(), item.progress().agency()));
+    }
   }
 
   void postpone(Action action) {
@@ -141,6 +174,7 @@ final class Neglect {
   }
 
   private void giveTo(Action action, int agency) {
+    action.agency = agency(agency);
     execute(
         action.reference,
         new ActionCommand.ChangeAction(
@@ -169,11 +203,17 @@ final class Neglect {
 
   void sendBack(Action action) {
     execute(action.reference, answer(action, false));
+    action.reportedDone = false;
     action.state = TalliedAction.State.OPEN;
   }
 
-  void complete(Action action) {
+  void reportDone(Action action) {
     report(action, ActionPlanEvent.ActionReported.Progress.DONE);
+    action.reportedDone = true;
+  }
+
+  void complete(Action action) {
+    reportDone(action);
     execute(action.reference, answer(action, true));
     action.state = TalliedAction.State.DONE;
   }
@@ -183,7 +223,7 @@ final class Neglect {
         reference,
         new DelayCommand.StartDelay(
             REVIEW, DelayKind.INQUEST, today(), today().plusMonths(2), Answers.TEXT));
-    delayed.add(reference);
+    delayed.put(reference, today().plusMonths(2));
   }
 
   /**

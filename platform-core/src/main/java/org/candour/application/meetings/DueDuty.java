@@ -1,15 +1,14 @@
 package org.candour.application.meetings;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.meetings.BodyFile;
 
 /**
  * A recurring duty that is outstanding, whether or not anyone has it as a task.
@@ -20,21 +19,22 @@ public record DueDuty(RecurringDuty duty, DueDates dates) {
 
   /** Returns each outstanding duty once, from one query of the deadline rows. */
   public static List<DueDuty> all(RequestContext request) {
-    Collection<RecurringDuty> duties = request.caller().framework().duties().values();
-    if (duties.isEmpty()) {
-      return List.of();
-    }
-    List<DueRow> rows =
-        request
-            .tx()
-            .dueDates()
-            .ofBodies(
-                request.partnership(),
-                duties.stream()
-                    .map(duty -> Ids.ofBody(duty.body().orElse(BodyFile.NO_BODY)))
-                    .distinct()
-                    .toList());
-    return duties.stream()
+    return in(request.caller().framework(), rows(request));
+  }
+
+  /** Reads the deadline rows of every recurring duty and meeting. */
+  public static List<DueRow> rows(RequestContext request) {
+    Framework framework = request.caller().framework();
+    List<String> subjects =
+        RecurringDutyCalculator.withRecurringWork(framework).map(Ids::ofBody).toList();
+    return subjects.isEmpty()
+        ? List.of()
+        : request.tx().dueDates().ofBodies(request.partnership(), subjects);
+  }
+
+  /** Returns each duty that has one of these rows. */
+  public static List<DueDuty> in(Framework framework, List<DueRow> rows) {
+    return framework.duties().values().stream()
         .flatMap(
             duty ->
                 rows.stream()
@@ -43,12 +43,6 @@ public record DueDuty(RecurringDuty duty, DueDates dates) {
                     .min(Comparator.naturalOrder())
                     .map(day -> new DueDuty(duty, DueDates.of(day)))
                     .stream())
-        .toList();
-  }
-
-  public static List<DueDuty> overdue(RequestContext request) {
-    return all(request).stream()
-        .filter(due -> due.dates.isOverdue(LondonTime.dayOf(request.now())))
         .toList();
   }
 }

@@ -50,6 +50,11 @@ public record Register(List<Agency> agencies, List<Post> posts) {
         .orElseGet(() -> Sentence.ofId(id));
   }
 
+  /** Names an organisation by the policy's agency above it. One school could lead to the child. */
+  public String policyAgencyName(String id) {
+    return agencyName(agency(id).flatMap(Agency::parent).orElse(id));
+  }
+
   /** Returns the agency into which a former agency has merged. */
   public Optional<Agency> successorOf(String id) {
     return agencies.stream().filter(agency -> agency.tookOver().containsKey(id)).findFirst();

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -30,6 +31,8 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.KnownEntry;
 
 /** Summarises the reviews of a case, or the one review of a matter. */
@@ -50,6 +53,11 @@ public final class CaseSummariser {
 
   /** A case that was opened by mistake has no reviews, and one that was set aside is left out. */
   public CaseSummary summarise(String caseId) {
+    return summarise(caseId, new CaseTasks(caseFile, assessment).all());
+  }
+
+  /** The same, for a caller that has already derived the case's tasks. */
+  public CaseSummary summarise(String caseId, List<Task> tasks) {
     List<ReviewStatus> reviews =
         assessment.mistake().isPresent()
             ? List.of()
@@ -60,13 +68,14 @@ public final class CaseSummariser {
         AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
             .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
         reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding),
+        caseFile.journal().stream().anyMatch(entry -> entry.event() instanceof DisclosureEvent),
         assessment.all().stream()
             .flatMap(review -> review.due().stream())
             .filter(due -> due.met().isEmpty())
             .flatMap(due -> due.dueBefore().stream())
             .filter(assessment.about()::isBefore)
             .min(Comparator.naturalOrder()),
-        OpenDeadline.in(assessment, entries));
+        new OwedTaskReader(assessment, entries).read(tasks));
   }
 
   private ReviewSummary summary(

@@ -16,37 +16,43 @@ import org.candour.domain.time.LondonTime;
  *
  * @param declared the ids of the declarations made, by person id
  * @param blind whether a blind step is outstanding, so that some full readers see less
+ * @param sharesMatches whether anyone has confirmed shared text that the name check matched
  * @param expires when its next deadline passes, which can change a review without an entry
  */
 public record CaseSummary(
     List<ReviewSummary> reviews,
     Map<String, Set<String>> declared,
     boolean blind,
+    boolean sharesMatches,
     Optional<Instant> expires,
-    List<OpenDeadline> deadlines) {
+    List<OwedTask> tasks) {
   public CaseSummary {
     reviews = List.copyOf(reviews);
     declared = Map.copyOf(declared);
-    deadlines = List.copyOf(deadlines);
+    tasks = List.copyOf(tasks);
   }
 
   public boolean hasExpired(Instant now) {
     return expires.filter(end -> !now.isBefore(end)).isPresent();
   }
 
-  /** Whether any of its work is delayed, postponed or dropped. */
+  /** Whether any of its work is delayed or postponed. */
   public boolean hasSlipped() {
     return reviews.stream().anyMatch(review -> review.delay().isPresent())
-        || deadlines.stream().anyMatch(due -> due.dates().isPostponed())
-        || openActionDates().anyMatch(DueDates::isPostponed)
-        || actions().anyMatch(action -> action.dropped().isPresent());
+        || tasks.stream().anyMatch(task -> task.timing().isExtended())
+        || openActionDates().anyMatch(DueDates::isPostponed);
+  }
+
+  /** Returns the last day on which one of its actions was closed without being completed. */
+  public Optional<LocalDate> lastDropped() {
+    return actions().flatMap(action -> action.dropped().stream()).max(Comparator.naturalOrder());
   }
 
   /** Returns the first instant at which any of its outstanding work is, or could be, late. */
   public Optional<Instant> lateFrom() {
     return Stream.of(
             expires.stream(),
-            deadlines.stream().map(OpenDeadline::dueBefore),
+            tasks.stream().map(task -> task.timing().behindFrom()),
             openActionDates().map(dates -> LondonTime.endOf(dates.binding())))
         .flatMap(instants -> instants)
         .min(Comparator.naturalOrder());

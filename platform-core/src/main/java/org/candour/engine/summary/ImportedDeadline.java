@@ -29,18 +29,19 @@ import org.candour.engine.progress.ReviewProgress;
 
 /** Finds the time limit that is running for an unfinished review of which only dates are known. */
 public record ImportedDeadline(ReviewType type, ReviewSummary review, WorkingCalendar calendar) {
-  /** A due date, which may be only a target. */
-  public record Due(LocalDate day, boolean target) {}
 
   /** Returns the first limit until there is a decision, and then those of a full review. */
-  public List<Due> running() {
+  public List<OwedTask> running() {
     if (review.published().isPresent()) {
       return List.of();
     }
     if (review.decision().isEmpty() && review.limit().isEmpty() && review.signedOff().isEmpty()) {
-      return FirstLimit.of(type, review.received(), Optional.empty(), calendar)
-          .map(first -> new Due(first.due(), false))
-          .stream()
+      return FirstLimit.of(type, review.received(), Optional.empty(), calendar).stream()
+          .flatMap(
+              first ->
+                  FirstLimit.stepsOf(type).stream()
+                      .limit(1)
+                      .map(step -> task(step, first.due(), false)))
           .toList();
     }
     return review
@@ -50,8 +51,8 @@ public record ImportedDeadline(ReviewType type, ReviewSummary review, WorkingCal
         .orElse(List.of());
   }
 
-  private List<Due> afterDecision(String option, LocalDate decided) {
-    List<Due> found = new ArrayList<>();
+  private List<OwedTask> afterDecision(String option, LocalDate decided) {
+    List<OwedTask> found = new ArrayList<>();
     for (Step.Decision decision : ReviewOutcome.mainDecisions(type)) {
       Facts outcome =
           Facts.none().with(Map.of(Criterion.CameTo.fact(decision.id()), new Value.Choice(option)));
@@ -68,12 +69,25 @@ public record ImportedDeadline(ReviewType type, ReviewSummary review, WorkingCal
               && from.step().equals(decision.id())
               && mayApply(limit.onlyWhen(), outcome)) {
             found.add(
-                new Due(within.limit().from(new OnDate(decided), calendar).day(), limit.target()));
+                task(
+                    step,
+                    within.limit().from(new OnDate(decided), calendar).day(),
+                    limit.target()));
           }
         }
       }
     }
     return found;
+  }
+
+  private static OwedTask task(Step step, LocalDate due, boolean target) {
+    return new OwedTask(
+        "",
+        step.id(),
+        step.taskName(),
+        OwedTask.Party.of(step.owner()),
+        OwedTask.Timing.of(target ? OwedTask.Kind.TARGET : OwedTask.Kind.DEADLINE, due),
+        true);
   }
 
   /** An import says only whether the report has been signed off and published. */

@@ -172,6 +172,11 @@ public record ReviewSummary(
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
   }
 
+  /** Returns what a live review has become, or else the name of its type. */
+  public String typeOrPhase() {
+    return position.filter(any -> kind != Kind.MATTER).map(Position::phase).orElse(typeName);
+  }
+
   /** Returns what follows its name if its dates were not recorded as they happened. */
   public String originNote() {
     if (imported()) {

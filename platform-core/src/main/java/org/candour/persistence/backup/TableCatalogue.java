@@ -15,11 +15,19 @@ import org.candour.persistence.sql.Sql;
  */
 record TableCatalogue(Map<String, List<Column>> columns) {
   /**
-   * Tables left out of an export: stored idempotent responses, the progress of jobs, unsent
-   * referrals, and emails and webhooks that two installations would both send.
+   * Tables left out of an export: stored idempotent responses, the progress of jobs, the board's
+   * figures for today, unsent referrals, and emails and webhooks that two installations would both
+   * send.
    */
   private static final Set<String> NOT_EXPORTED =
-      Set.of("reply", "outbox", "callback", "job_visit", "referral_draft", "referral_draft_file");
+      Set.of(
+          "reply",
+          "outbox",
+          "callback",
+          "job_visit",
+          "board_figures",
+          "referral_draft",
+          "referral_draft_file");
 
   private static final String FLYWAY_HISTORY = "flyway_schema_history";
 

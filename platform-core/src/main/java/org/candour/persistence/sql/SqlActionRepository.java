@@ -32,10 +32,6 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   /** The condition for an action that can be overdue. */
   static final String OUTSTANDING = stateIs(State::isOutstanding);
 
-  /** The condition for an action that is outstanding or was dropped. */
-  static final String UNFINISHED =
-      stateIs(state -> state.isOutstanding() || state == State.GIVEN_UP);
-
   /** The width of the column {@code entries}. */
   private static final int MAX_ENTRIES_LENGTH = 1_000;
 

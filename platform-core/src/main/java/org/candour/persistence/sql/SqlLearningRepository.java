@@ -19,6 +19,7 @@ import org.candour.domain.tenancy.PartnershipId;
 public record SqlLearningRepository(Sql sql) implements LearningRepository {
   @Override
   public void replaceFindings(PartnershipId partnership, String caseId, List<FindingRow> rows) {
+    new SqlBoardFiguresRepository(sql).invalidate(partnership);
     sql.update(
         "delete from finding where partnership = ? and case_id = ?", partnership.value(), caseId);
     sql.insert(

@@ -102,15 +102,6 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
   }
 
   @Override
-  public Optional<Instant> lastBefore(PartnershipId partnership, String body, Instant before) {
-    return sql.query(
-            "select max(starts_at) from meeting force index (primary) where partnership = ? and body = ? and state <> 'called-off' and starts_at < ?",
-            row -> SqlTimestamps.read(row, 1),
-            List.of(partnership.value(), body, SqlTimestamps.forComparison(before)))
-        .get(0);
-  }
-
-  @Override
   public void invite(
       PartnershipId partnership, String body, String meeting, String item, PersonId person) {
     sql.update(

@@ -3,7 +3,6 @@ package org.candour.api.reporting.board;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.figures.Measure;
@@ -46,9 +45,7 @@ public record BoardOverviewResponse(
         overview.coverage(),
         overview.meeting().map(BoardOverview.Meeting::body),
         overview.meeting().map(BoardOverview.Meeting::day),
-        items(
-            Stream.concat(overview.waiting().stream(), overview.overdueActions().stream())
-                .toList()),
+        items(overview.waiting()),
         overview.moreWaiting(),
         items(overview.changes()),
         overview.charts().stream()

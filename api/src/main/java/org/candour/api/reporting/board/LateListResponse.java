@@ -7,9 +7,10 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
 
-/** Everything that is late, delayed, postponed or dropped today. */
+/** Everything that is late or waiting today. */
 public record LateListResponse(
     LocalDate asAt, String headline, Optional<LocalDate> droppedSince, List<ItemResponse> items)
     implements JsonResponse {
@@ -33,8 +34,8 @@ public record LateListResponse(
           item.id(),
           given(item.reference()),
           given(item.source()),
-          given(item.title()),
-          given(item.owner()),
+          given(titleOf(item)),
+          given(item.lead().owner()),
           item.dates().map(DueDates::first),
           item.dates().map(DueDates::current),
           code(item.standing()),
@@ -49,6 +50,16 @@ public record LateListResponse(
         list.counts().headline(),
         list.droppedSince(),
         list.items().stream().map(ItemResponse::of).toList());
+  }
+
+  /** A review is named with the task whose owner and dates are given. */
+  private static String titleOf(LateItem item) {
+    return switch (item.kind()) {
+      case ACTION, RECURRING_TASK -> item.title();
+      case REVIEW, REFERRAL, BUSINESS ->
+          item.title()
+              + (item.lead().ofReview() ? "" : ": " + Sentence.uncapitalise(item.lead().name()));
+    };
   }
 
   private static String code(Enum<?> value) {

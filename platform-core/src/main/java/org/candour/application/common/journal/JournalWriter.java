@@ -183,7 +183,8 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
           .put(
               partnership,
               row,
-              new CaseSummariser(derived.caseFile(), assessment).summarise(row.id()));
+              new CaseSummariser(derived.caseFile(), assessment)
+                  .summarise(row.id(), derived.tasks()));
     }
   }
 

@@ -1,15 +1,10 @@
 package org.candour.application.common.request;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.JournalRepository;
-import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
@@ -39,29 +34,6 @@ final class CaseJournalCache {
   PartnershipData.StoredJournal load(
       PartnershipId partnership, String caseId, JournalRepository journals) {
     return byLastEntry.load(partnership, JournalSubject.ofCase(caseId), caseId, journals);
-  }
-
-  /** Returns the journals of several cases by id, with one query at most. */
-  Map<String, PartnershipData.StoredJournal> loadAll(
-      PartnershipId partnership, List<CaseRow> rows, JournalRepository journals) {
-    Map<String, PartnershipData.StoredJournal> found = new HashMap<>();
-    List<String> missing = new ArrayList<>();
-    for (CaseRow row : rows) {
-      current(partnership, row)
-          .ifPresentOrElse(known -> found.put(row.id(), known), () -> missing.add(row.id()));
-    }
-    journals.ofAll(partnership, missing).stream()
-        .collect(Collectors.groupingBy(StoredEntry::subject))
-        .forEach(
-            (id, entries) ->
-                found.put(
-                    id,
-                    byLastEntry.extend(
-                        new JournalKey(partnership, id),
-                        JournalSubject.ofCase(id),
-                        PartnershipData.StoredJournal.empty(),
-                        entries)));
-    return found;
   }
 
   private Optional<PartnershipData.StoredJournal> current(PartnershipId partnership, CaseRow row) {

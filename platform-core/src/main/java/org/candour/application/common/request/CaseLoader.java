@@ -83,19 +83,6 @@ public final class CaseLoader {
     return loaded == null ? read(row).caseFile() : loaded.caseFile();
   }
 
-  /** Reads together the cases that are about to be loaded. The transaction holds them all. */
-  public void readAhead(Collection<CaseRow> rows) {
-    List<CaseRow> unread =
-        rows.stream()
-            .filter(row -> !files.containsKey(row.id()) && !written.contains(row.id()))
-            .distinct()
-            .toList();
-    Map<String, StoredJournal> journals = cache.loadAll(partnership, unread, tx.journals());
-    Map<String, List<StoredValue>> values = valuesOf(unread);
-    journals.forEach(
-        (id, journal) -> files.put(id, shared(id, journal, values.getOrDefault(id, List.of()))));
-  }
-
   private AssessedCase read(CaseRow row) {
     return read(
         row.id(),

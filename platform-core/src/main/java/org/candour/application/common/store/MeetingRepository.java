@@ -24,9 +24,6 @@ public interface MeetingRepository {
   /** Returns the meetings that start at or after an instant and are not cancelled. */
   List<MeetingRow> upcoming(PartnershipId partnership, Instant from);
 
-  /** Returns when a body last met before an instant. */
-  Optional<Instant> lastBefore(PartnershipId partnership, String body, Instant before);
-
   /** Returns the past and future meeting times of each body, without cancelled meetings. */
   Map<String, List<Instant>> calendar(PartnershipId partnership);
 

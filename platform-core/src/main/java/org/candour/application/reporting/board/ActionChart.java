@@ -6,26 +6,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.document.write.chart.Chart;
-import org.candour.document.write.chart.LegendEntry;
-import org.candour.document.write.chart.StackedBars;
-import org.candour.document.write.chart.Tone;
 import org.candour.domain.body.Register;
 import org.candour.domain.rule.Plural;
 
-/** Charts each agency's overdue, open and completed actions. */
+/** Tabulates, for the API, each agency's overdue, open and completed actions. */
 record ActionChart(Register register, Figures figures) {
 
   private static final String TOPIC = "Actions by agency";
   private static final String OTHERS = "Other agencies";
   private static final int MAX_AGENCIES = 7;
-  private static final List<Tone> TONES = List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY);
 
   Chart chart() {
     ActionGroups actions = figures.actions();
@@ -34,33 +29,20 @@ record ActionChart(Register register, Figures figures) {
           TOPIC, "No actions were open or completed in " + figures.period().label(), "");
     }
     Map<String, ActionGroups> byAgency = byAgency(actions);
-    List<StackedBars.Bar> bars = new ArrayList<>();
     List<List<String>> rows = new ArrayList<>();
     byAgency.forEach(
-        (agency, own) -> {
-          List<Integer> counts = own.groups().stream().map(List::size).toList();
-          bars.add(
-              new StackedBars.Bar(
-                  agency,
-                  "",
-                  IntStream.range(0, counts.size())
-                      .mapToObj(
-                          series ->
-                              new StackedBars.Part(
-                                  series, counts.get(series), counts.get(series).toString()))
-                      .toList()));
-          rows.add(Stream.concat(Stream.of(agency), counts.stream().map(String::valueOf)).toList());
-        });
-    List<LegendEntry> legend =
-        IntStream.range(0, TONES.size())
-            .mapToObj(series -> new LegendEntry(ActionGroups.LABELS.get(series), TONES.get(series)))
-            .toList();
+        (agency, own) ->
+            rows.add(
+                Stream.concat(
+                        Stream.of(agency),
+                        own.groups().stream().map(group -> String.valueOf(group.size())))
+                    .toList()));
     boolean imported =
         actions.all().stream().anyMatch(row -> row.action().orElseThrow().imported());
     return new Chart(
         TOPIC,
         headline(actions, byAgency),
-        Optional.of(new StackedBars(legend, bars, StackedBars.Scale.COUNTS, "")),
+        Optional.empty(),
         Stream.concat(Stream.of("Agency"), ActionGroups.LABELS.stream()).toList(),
         rows,
         Measure.ACTIONS_OVERDUE.definition()

@@ -1,7 +1,7 @@
 package org.candour.application.reporting.board;
 
+import java.time.Instant;
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -9,27 +9,30 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.Clocks;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.history.HistoryRepository;
-import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.application.reporting.figures.Total;
-import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reporting.summary.SummaryProjector;
 import org.candour.document.write.chart.Chart;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.summary.ReviewSummary;
 
 /** Queries for the partnership overview. Agency contacts and reviewers have none. */
 public record BoardOverviewService(QueryRunner queries) {
@@ -38,8 +41,37 @@ public record BoardOverviewService(QueryRunner queries) {
   public static final String CHAIR_TEXT = "chairText";
 
   private static final int MAX_DECISIONS = 5;
-  private static final int MAX_YEARS = 6;
-  private static final int FEW_REVIEWS = 20;
+
+  /** The board paper, for one reader's screen. */
+  public record Position(Caller caller, LocalDate day, PaperLayout paper) {}
+
+  public Optional<Position> today(TenantUser user) {
+    return read(
+        user,
+        Optional.empty(),
+        (request, year) ->
+            new Position(
+                request.caller(),
+                LondonTime.dayOf(request.now()),
+                new PaperLayout(new BoardPaper(request).current(false))));
+  }
+
+  /** Counts the figures for the last 12 months if they have changed, so that no reader waits. */
+  public void refreshFigures(PartnershipId partnership) {
+    queries
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              Instant now = Clocks.now(queries.clock(), partnership, tx);
+              SummaryProjector records =
+                  new SummaryProjector(
+                      partnership,
+                      tx,
+                      new PartnershipData(partnership, tx, queries.cache(), now),
+                      now);
+              return new StoredFigures(records).current(records.countedUnsettled());
+            });
+  }
 
   /** Returns the overview for a year, given by its first month, or else for the current one. */
   public Optional<BoardOverview> view(TenantUser user, Optional<String> year) {
@@ -84,11 +116,12 @@ public record BoardOverviewService(QueryRunner queries) {
         .orElse(new Outcome.NotFound<>("overview"));
   }
 
-  public boolean takesChairText(TenantUser user) {
-    return ifAllowed(user, query -> new BoardPaper(query.request()).takesChairText()).orElse(false);
+  /** Empty if the user has no board paper. */
+  public Optional<Boolean> takesChairText(TenantUser user) {
+    return ifAllowed(user, query -> new BoardPaper(query.request()).takesChairText());
   }
 
-  /** Returns the overview's chart of themes, for the current year. */
+  /** Returns the chart of themes, for the current year. */
   public Optional<Chart> themes(TenantUser user) {
     return ifAllowed(
         user,
@@ -109,7 +142,8 @@ public record BoardOverviewService(QueryRunner queries) {
 
   private static Chart themes(RequestContext request, ReviewSummaries summaries, Figures figures) {
     return new ThemeChart(
-            ThemeIndex.since(request, ThemeChart.firstDay(figures.period())),
+            ThemeIndex.since(
+                new ReviewSummaryQuery(request).projector(), ThemeChart.firstDay(figures.period())),
             figures,
             SmallNumbers.forReader(summaries, figures.reviews()))
         .chart();
@@ -162,44 +196,25 @@ public record BoardOverviewService(QueryRunner queries) {
     Framework framework = request.caller().framework();
     FigureQuery query = new FigureQuery(request);
     ReviewSummaries summaries = readFor(request, year);
-    SummaryRepository.Extent live =
-        request.tx().repository(SummaryRepository.class).extent(request.partnership());
-    SummaryRepository.Extent imported =
-        request.tx().repository(HistoryRepository.class).extent(request.partnership());
     Figures figures = Figures.of(framework, summaries, year);
-    Figures current = Figures.of(framework, summaries, query.currentYear());
-    List<ReviewSummary> reviews = current.reviews();
     WaitingItems items = WaitingItems.forReader(request, summaries);
-    List<WaitingItems.Decision> decisions = items.decisions();
-    Quotations quotations = Quotations.forReader(request, summaries);
-    LateList late = new LateListQuery(request).forReader();
-    List<BoardOverview.Item> closures = items.closures(late).map(ClosureDecision::item).toList();
-    LocalDate earliest =
-        Stream.of(
-                reviews.stream().map(ReviewSummary::received),
-                live.first().stream(),
-                imported.first().stream())
-            .flatMap(Function.identity())
-            .min(Comparator.naturalOrder())
-            .orElse(summaries.day());
+    List<WaitingItems.Decision> decisions = items.decisionsIn(summaries::canOpen);
+    MatterTitles titles = new MatterTitles(request, summaries, false);
+    List<BoardOverview.Item> closures =
+        items.closures(new LateListQuery(request).forReader()).map(ClosureDecision::item).toList();
+    List<CountedRow> overdue =
+        Figures.of(framework, summaries, query.currentYear()).rows(Measure.ACTIONS_OVERDUE);
     return new BoardOverview(
-        request.caller(),
-        summaries.day(),
         year,
-        Stream.iterate(
-                current.period(),
-                period -> !period.last().isBefore(earliest),
-                ReportPeriod::previous)
-            .limit(MAX_YEARS)
-            .toList(),
         figures.day(),
-        late,
         items.nextMeeting(decisions),
         Stream.concat(
-                decisions.stream().map(decision -> decision.item(quotations)), closures.stream())
-            .limit(MAX_DECISIONS)
+                Stream.concat(
+                        decisions.stream().map(decision -> decision.item(titles)),
+                        closures.stream())
+                    .limit(MAX_DECISIONS),
+                items.overdueActions(overdue).stream())
             .toList(),
-        items.overdueActions(current.rows(Measure.ACTIONS_OVERDUE)),
         Math.max(0, decisions.size() + closures.size() - MAX_DECISIONS),
         items.changes(),
         new BoardOverview.Topics(
@@ -208,10 +223,6 @@ public record BoardOverviewService(QueryRunner queries) {
             themes(request, summaries, figures),
             new TimelinessChart(figures, summaries, request.data().calendar()).chart()),
         query.totals(figures, List.of(Measure.values())),
-        items.hasOpenActions(false),
-        items.hasOpenActions(true),
-        BoardOverview.coverageOf(figures, imported.first()),
-        Math.max(reviews.size(), live.count()) < FEW_REVIEWS && imported.count() == 0,
-        new BoardPaper(request).takesChairText());
+        BoardOverview.coverageOf(figures));
   }
 }

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.write.pdf.GeneratedPaper;
@@ -38,9 +40,7 @@ record BoardPaper(RequestContext request) {
    * @param year empty for the 12 months to today
    */
   GeneratedPaper write(Optional<ReportPeriod> year, boolean forPublication, String chairText) {
-    ReviewSummaryQuery query = new ReviewSummaryQuery(request);
-    PaperDrafter drafter =
-        new PaperDrafter(request, query.read(), Optional.empty(), query.isAuditingBlind());
+
     ReportPeriod period = year.orElse(ReportPeriod.yearTo(today()));
     LocalDate day = period.contains(today()) ? today() : period.last();
     boolean whole = !forPublication && day.equals(today());
@@ -49,7 +49,7 @@ record BoardPaper(RequestContext request) {
     return new GeneratedPaper(
             title,
             forPublication ? "OFFICIAL" : "OFFICIAL-SENSITIVE",
-            new PaperLayout(whole ? drafter.whole(period) : drafter.totals(period, forPublication))
+            new PaperLayout(whole && year.isEmpty() ? current(true) : ofYear(period, whole))
                 .passages(
                     year.map(chosen -> "The year " + chosen.label())
                         .orElse(PaperLayout.LAST_12_MONTHS),
@@ -59,6 +59,21 @@ record BoardPaper(RequestContext request) {
             Optional.empty(),
             List.of())
         .styled(PaperLayout.style(letterhead, title, day));
+  }
+
+  /** Returns the position today and the last 12 months, for the screen or to be circulated. */
+  List<PaperBlock> current(boolean circulated) {
+    return drafter(ReviewSummaryQuery::readUnsettled).forBoard(circulated);
+  }
+
+  private List<PaperBlock> ofYear(ReportPeriod year, boolean whole) {
+    PaperDrafter drafter = drafter(query -> query.readSince(year.first()));
+    return whole ? drafter.forPeriod(year, Optional.empty()) : drafter.totals(year);
+  }
+
+  private PaperDrafter drafter(Function<ReviewSummaryQuery, ReviewSummaries> read) {
+    ReviewSummaryQuery query = new ReviewSummaryQuery(request);
+    return new PaperDrafter(request, read.apply(query), query.isAuditingBlind());
   }
 
   private String title() {
@@ -110,7 +125,7 @@ record BoardPaper(RequestContext request) {
 
   /** Returns why a text cannot be printed as the chair's. */
   Optional<Reason> check(String chairText) {
-    if (!takesChairText()) {
+    if (!chairText.isBlank() && !takesChairText()) {
       return Optional.of(
           Reason.authority(
               "Only the board’s chair or the business unit can add the chair’s text."));

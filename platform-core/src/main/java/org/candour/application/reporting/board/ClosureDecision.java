@@ -32,19 +32,15 @@ record ClosureDecision(LateItem action) {
   }
 
   String subject() {
-    return action.title().isEmpty() ? action.source() : action.title();
+    return action.title().isEmpty() ? "An action from " + action.lead().name() : action.title();
   }
 
   String detail() {
-    return (action.owner().isEmpty() ? "Its owner" : action.owner())
-        + " says that it cannot be completed.";
+    return action.lead().owner() + " says that it cannot be completed.";
   }
 
   BoardOverview.Item item() {
     return new BoardOverview.Item(
-        "To decide",
-        TITLE,
-        Sentence.withFullStop(subject()) + " " + detail(),
-        action.path().orElse("overview#late"));
+        "To decide", TITLE, Sentence.withFullStop(subject()) + " " + detail());
   }
 }

@@ -1,11 +1,13 @@
 package org.candour.application.reporting.board;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
 
 /**
- * One block of a board paper as text, so that a highlight report can freeze it.
+ * One block of the board paper, from which both Overview and the download are laid out. It is text,
+ * so that a highlight report can freeze it.
  *
  * @param note the sentences after its lines
  */
@@ -21,16 +23,31 @@ public record PaperBlock(Kind kind, String heading, List<Line> lines, String not
   /** What a block holds. The constants' names and the order of their columns are stored. */
   public enum Kind {
     VERDICT,
-    LATE,
+    /** A line with no first cell continues the one before. */
+    TASKS,
+    OWED_ACTIONS,
     DECISIONS,
     TIMELINESS,
     REVIEWS,
-    ACTIONS,
-    METHOD;
+    COMPLETED,
+    METHOD,
+    /** Only in reports that an earlier release froze, in place of the two lists. */
+    LATE,
+    /** The same, in place of {@link #COMPLETED}. */
+    ACTIONS;
+
+    public boolean isFigure() {
+      return this == TIMELINESS || this == REVIEWS || this == COMPLETED || this == ACTIONS;
+    }
 
     public List<String> columns() {
       return switch (this) {
         case VERDICT, METHOD -> List.of();
+        case TASKS ->
+            List.of("What", "From", "Reason", "Task", "Owner", "First due", "Note", "Overdue");
+        case OWED_ACTIONS ->
+            List.of("Action", "From", "Reason", "Status", "Owner", "First due", "Note", "Overdue");
+        case COMPLETED -> List.of("Agency", "Completed", "Total");
         case LATE -> List.of("What", "From", "Owner", "First due", "Status", "Reason", "Overdue");
         case DECISIONS -> List.of("Decision", "About", "Detail");
         case TIMELINESS -> List.of("Timeliness", "Number");
@@ -42,14 +59,22 @@ public record PaperBlock(Kind kind, String heading, List<Line> lines, String not
     }
   }
 
-  /** One line, with the records that it quotes or counts. */
-  public record Line(List<String> cells, List<CountedRow> sources) {
+  /**
+   * One line, with the records that it quotes or counts.
+   *
+   * @param path its page below the partnership's; empty if the reader cannot open it
+   */
+  public record Line(List<String> cells, List<CountedRow> sources, String path) {
     static Line of(List<CountedRow> sources, Object... cells) {
-      return new Line(Stream.of(cells).map(Object::toString).toList(), sources);
+      return new Line(Stream.of(cells).map(Object::toString).toList(), sources, "");
+    }
+
+    Line linkedTo(Optional<String> page) {
+      return new Line(cells, sources, page.orElse(""));
     }
   }
 
-  List<List<String>> rows() {
+  public List<List<String>> rows() {
     return lines.stream().map(Line::cells).toList();
   }
 }

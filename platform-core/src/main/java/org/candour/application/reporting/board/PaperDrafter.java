@@ -1,60 +1,120 @@
 package org.candour.application.reporting.board;
 
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.late.AnsweringGroups;
+import org.candour.application.reporting.late.ActionOwnership;
+import org.candour.application.reporting.late.Boards;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.summary.ReviewSummaries;
-import org.candour.domain.body.Agency;
-import org.candour.domain.body.Register;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reporting.summary.SummaryProjector;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.domain.rule.Plural;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
  * Drafts the blocks of a board paper.
  *
- * @param group the body to whose work it is limited, in a highlight report
+ * @param summaries at least the records in which anything is outstanding
  * @param blind whether outcomes must be hidden, because the reader is auditing a blind sample
  */
-public record PaperDrafter(
-    RequestContext request, ReviewSummaries summaries, Optional<String> group, boolean blind) {
-  private static final DateTimeFormatter SHORT_DATE =
-      DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
+public record PaperDrafter(RequestContext request, ReviewSummaries summaries, boolean blind) {
 
-  /** Returns the position today, followed by the figures for a period. */
-  public List<PaperBlock> whole(ReportPeriod period) {
-    LateList late = new LateListQuery(request).forPaper(group);
-    List<PaperBlock> blocks = new ArrayList<>(lateBlocks(late, this::sources));
-    if (!request.tx().parties().casesExcluding(request.partnership(), request.person()).isEmpty()) {
+  /**
+   * Returns the position today, followed by the figures for the last 12 months.
+   *
+   * @param circulated whether it leaves the screen, so that its text is searched for anyone in any
+   *     case
+   */
+  List<PaperBlock> forBoard(boolean circulated) {
+    List<PaperBlock> figures = new StoredFigures(records()).current(summaries);
+    return whole(Optional.empty(), circulated, figures, ReportPeriod.yearTo(summaries.day()));
+  }
+
+  /**
+   * Returns the same for a period that the summaries cover, and only one group's work if it is
+   * given.
+   */
+  public List<PaperBlock> forPeriod(ReportPeriod period, Optional<String> group) {
+    PaperFigures all = figures(period);
+    List<PaperBlock> figures =
+        group
+            .map(
+                body ->
+                    Stream.of(
+                            all.only(
+                                    row ->
+                                        owns(body, row, type -> FirstLimit.stepsOf(type).stream()))
+                                .timeliness(),
+                            all.only(
+                                    row ->
+                                        owns(
+                                            body,
+                                            row,
+                                            type ->
+                                                type.steps().stream()
+                                                    .filter(Step::signsOffDocument)))
+                                .reviews(),
+                            all.only(row -> ActionOwnership.isLogOf(body, row, request)).actions())
+                        .flatMap(Optional::stream)
+                        .toList())
+            .orElseGet(all::blocks);
+    return whole(group, true, figures, period);
+  }
+
+  /** Returns the figures alone. */
+  List<PaperBlock> totals(ReportPeriod period) {
+    List<PaperBlock> blocks = new ArrayList<>(shown(figures(period).blocks()));
+    if (blocks.isEmpty()) {
+      blocks.add(
+          PaperBlock.text(PaperBlock.Kind.VERDICT, "There are no figures for this period", ""));
+    }
+    blocks.add(method(counting(period)));
+    return blocks;
+  }
+
+  private List<PaperBlock> whole(
+      Optional<String> group, boolean circulated, List<PaperBlock> figures, ReportPeriod period) {
+    LateListQuery query = new LateListQuery(request);
+    LateList late = circulated ? query.forPaper(group) : query.forReader();
+    List<PaperBlock> blocks = new ArrayList<>(new LateBlocks(late, this::sources).all());
+    if (circulated && !new ReviewSummaryQuery(request).conflicts().isEmpty()) {
       blocks.set(0, withWarning(blocks.get(0)));
     }
-    decisions(late).ifPresent(blocks::add);
-    blocks.addAll(figures(period, row -> row.owner(framework().register())));
+    decisions(late, group, new MatterTitles(request, summaries, circulated)).ifPresent(blocks::add);
+    blocks.addAll(shown(figures));
     blocks.add(
         method(
-            period,
-            "The list of late work covers any year, and anything dropped"
+            group
+                    .map(
+                        body ->
+                            "This report covers only the work that "
+                                + groupName(body)
+                                + " or its chair owes, and the actions from its own meetings. ")
+                    .orElse("")
+                + "The list of late work covers any year, and any action that was dropped"
                 + late.droppedSince()
                     .map(day -> " at or since the meeting on " + Sentence.day(day))
                     .orElse("")
-                + ". It leaves out any case in which the person who made this copy has a conflict of interest, or that they are auditing blind. Late work stays overdue if its date is moved, and a delay does not stop the clock. "));
+                + ". It leaves out any case that a conflict of interest, a blind step or a blind audit hides from "
+                + (circulated ? "the person who made this copy" : "you")
+                + ". Late work stays overdue if its date is moved, and a delay does not stop the clock. A line for several actions gives the oldest date."
+                + (shown(figures).isEmpty() ? "" : " " + counting(period))));
     return blocks;
   }
 
@@ -66,61 +126,6 @@ public record PaperDrafter(
         (verdict.note()
                 + " This copy may be incomplete, because at least one case is closed to the person who made it. Ask the business unit for a full copy.")
             .strip());
-  }
-
-  /** Returns the figures alone. A named school or surgery could lead the public to the person. */
-  List<PaperBlock> totals(ReportPeriod period, boolean forPublication) {
-    Register register = framework().register();
-    List<PaperBlock> blocks =
-        new ArrayList<>(
-            figures(
-                period,
-                row ->
-                    forPublication
-                            && register
-                                .agency(row.action().orElseThrow().agency())
-                                .filter(Agency::isOrganisation)
-                                .isPresent()
-                        ? "Local organisations"
-                        : row.owner(register)));
-    if (blocks.isEmpty()) {
-      blocks.add(
-          PaperBlock.text(PaperBlock.Kind.VERDICT, "There are no figures for this period", ""));
-    }
-    blocks.add(method(period, ""));
-    return blocks;
-  }
-
-  static List<PaperBlock> lateBlocks(LateList late, Function<LateItem, List<CountedRow>> sources) {
-    return Stream.concat(
-            Stream.of(
-                PaperBlock.text(
-                    PaperBlock.Kind.VERDICT, late.counts().headline(), late.counts().remainder())),
-            Stream.of(LateItem.Kind.values())
-                .map(
-                    kind ->
-                        new PaperBlock(
-                            PaperBlock.Kind.LATE,
-                            kind.heading(),
-                            late.ofKind(kind).stream()
-                                .map(item -> line(item, sources.apply(item)))
-                                .toList(),
-                            ""))
-                .filter(block -> !block.lines().isEmpty()))
-        .toList();
-  }
-
-  private static PaperBlock.Line line(LateItem item, List<CountedRow> sources) {
-    boolean restricted = item.title().isEmpty();
-    return PaperBlock.Line.of(
-        sources,
-        restricted ? item.source() : item.title(),
-        restricted ? "" : item.source(),
-        item.owner(),
-        item.dates().map(dates -> SHORT_DATE.format(dates.first())).orElse("Not set"),
-        item.statusText(),
-        item.reason(),
-        item.standing() == LateItem.Standing.OVERDUE ? PaperLayout.YES : "No");
   }
 
   private List<CountedRow> sources(LateItem item) {
@@ -135,92 +140,94 @@ public record PaperDrafter(
         .toList();
   }
 
-  private Optional<PaperBlock> decisions(LateList late) {
-    AnsweringGroups groups = new AnsweringGroups(framework());
+  private Optional<PaperBlock> decisions(
+      LateList late, Optional<String> group, MatterTitles titles) {
+    Set<String> boards = Boards.ownerCodes(framework());
     WaitingItems waiting =
-        WaitingItems.forBoard(
+        new WaitingItems(
             request,
-            new ReviewSummaries(
-                summaries.day(),
-                summaries.includingConflicts().stream()
-                    .filter(isOwn(groups::of))
-                    .filter(row -> group.isEmpty() || !isHighlightReport(row))
-                    .toList(),
-                summaries::access));
-    Quotations quotations = Quotations.forPaper(request, summaries);
+            summaries,
+            owner ->
+                group
+                    .map(OwedTask.Party.of(owner)::belongsTo)
+                    .orElse(boards.contains(owner.code())));
     List<PaperBlock.Line> lines =
         Stream.concat(
-                waiting.decisions().stream()
+                waiting
+                    .decisionsIn(row -> summaries.access(row) != ReviewSummaries.Access.CONFLICT)
+                    .stream()
                     .map(
                         decision ->
                             PaperBlock.Line.of(
-                                List.of(new CountedRow(decision.review(), summaries.day())),
-                                Sentence.capitalise(decision.unnamed().title()),
-                                decision.subject(quotations),
-                                decision.unnamed().detail())),
-                closures(late))
+                                    List.of(new CountedRow(decision.review(), summaries.day())),
+                                    decision.step().taskName(),
+                                    titles.name(decision.review()),
+                                    decision.detail())
+                                .linkedTo(
+                                    Optional.of(decision.review())
+                                        .filter(summaries::canOpen)
+                                        .map(ReviewSummary::path))),
+                waiting
+                    .closures(late)
+                    .map(
+                        closure ->
+                            PaperBlock.Line.of(
+                                    sources(closure.action()),
+                                    ClosureDecision.TITLE,
+                                    closure.subject(),
+                                    closure.detail())
+                                .linkedTo(closure.action().path())))
             .toList();
-    int unopened = waiting.countUnopened();
-    String note =
-        unopened == 0
-            ? ""
-            : Plural.count(unopened, "item is", "items are")
-                + " not shown in this copy. Ask the business unit.";
-    return lines.isEmpty() && unopened == 0
+    String heading = "For " + group.map(this::groupName).orElse("the board") + " to decide";
+    return lines.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new PaperBlock(PaperBlock.Kind.DECISIONS, PaperLayout.DECISIONS, lines, note));
+        : Optional.of(new PaperBlock(PaperBlock.Kind.DECISIONS, heading, lines, ""));
   }
 
-  /** A highlight report is frozen just after it is sent, and must not then list itself. */
-  private boolean isHighlightReport(ReviewSummary row) {
-    return framework().pathway(row.type()).flatMap(PeriodReportTemplate::of).stream()
-        .flatMap(report -> report.sections().stream())
-        .anyMatch(section -> section.shows().contains(PeriodReportTemplate.Listing.BOARD_PAPER));
+  private String groupName(String body) {
+    return new Owner.OfBody(body, request.bodyName(body)).displayText();
   }
 
-  private Stream<PaperBlock.Line> closures(LateList late) {
-    return ClosureDecision.in(late, summaries)
-        .map(
-            closure ->
-                PaperBlock.Line.of(
-                    sources(closure.action()),
-                    ClosureDecision.TITLE,
-                    closure.subject(),
-                    closure.detail()));
+  /** Whether a group or its chair owns one of certain steps in a review's type. */
+  private boolean owns(
+      String body, ReviewSummary review, Function<ReviewType, Stream<Step>> steps) {
+    return framework().pathway(review.type()).stream()
+        .flatMap(steps)
+        .flatMap(step -> Boards.bodyOf(step.owner()))
+        .anyMatch(body::equals);
   }
 
-  private List<PaperBlock> figures(ReportPeriod period, Function<CountedRow, String> owner) {
-    Figures all = Figures.of(framework(), summaries, period);
-    AnsweringGroups groups = new AnsweringGroups(framework());
-    PaperFigures reviews = new PaperFigures(request, all.only(isOwn(groups::of)), blind);
-    PaperFigures actions =
-        new PaperFigures(
-            request,
-            all.only(
-                isOwn(row -> row.actions().isEmpty() ? Set.of() : groups.ofActions(row, request))),
-            blind);
-    return Stream.of(
-            reviews.timeliness(), reviews.reviews(), actions.actions(owner, group.isPresent()))
-        .flatMap(Optional::stream)
-        .toList();
+  private PaperFigures figures(ReportPeriod period) {
+    return PaperFigures.of(records(), framework(), summaries, period);
   }
 
-  private Predicate<ReviewSummary> isOwn(Function<ReviewSummary, Set<String>> groups) {
-    return row -> group.isEmpty() || groups.apply(row).contains(group.get());
+  private List<PaperBlock> shown(List<PaperBlock> figures) {
+    return blind
+        ? Stream.concat(
+                figures.stream().filter(block -> block.kind() != PaperBlock.Kind.REVIEWS),
+                Stream.of(
+                    PaperBlock.text(
+                        PaperBlock.Kind.REVIEWS,
+                        "Hidden during your blind audit",
+                        Measure.HIDDEN_WHILE_BLIND)))
+            .toList()
+        : figures;
   }
 
-  private PaperBlock method(ReportPeriod period, String opening) {
-    return PaperBlock.text(
-        PaperBlock.Kind.METHOD,
-        "How we count",
-        opening
-            + "The figures cover %s to %s: time limits that were met or missed, and actions that were open at any time."
-                .formatted(
-                    Sentence.day(period.first()),
-                    Sentence.day(
-                        period.contains(summaries.day()) ? summaries.day() : period.last()))
-            + (blind ? "" : " " + Measure.REVIEWS_UNDER_WAY.definition()));
+  private String counting(ReportPeriod period) {
+    return "The figures cover %s to %s: time limits that were met or missed, and actions that were open at any time. An action is completed when it is signed off, or imported as done."
+            .formatted(
+                Sentence.day(period.first()),
+                Sentence.day(period.contains(summaries.day()) ? summaries.day() : period.last()))
+        + (blind ? "" : " " + Measure.REVIEWS_UNDER_WAY.definition());
+  }
+
+  private static PaperBlock method(String text) {
+    return PaperBlock.text(PaperBlock.Kind.METHOD, "How we count", text);
+  }
+
+  private SummaryProjector records() {
+    return new ReviewSummaryQuery(request).projector();
   }
 
   private Framework framework() {

@@ -1,34 +1,53 @@
 package org.candour.application.reporting.board;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.figures.ThemeIndex;
+import org.candour.application.reporting.late.ActionOwnership;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.summary.SummaryProjector;
+import org.candour.domain.body.Register;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
-/**
- * Drafts the figures of a board paper, leaving out any block that would be empty.
- *
- * @param blind whether outcomes must be hidden, because the reader is auditing a blind sample
- */
-record PaperFigures(RequestContext request, Figures figures, boolean blind) {
+/** Drafts the figures of a board paper, which are the same for every reader. None is empty. */
+record PaperFigures(Register register, Figures figures, Optional<ThemeIndex> themes) {
+
+  static PaperFigures of(
+      SummaryProjector records,
+      Framework framework,
+      ReviewSummaries summaries,
+      ReportPeriod period) {
+    return new PaperFigures(
+        framework.register(),
+        Figures.of(framework, summaries, period),
+        Optional.of(ThemeIndex.since(records, period.first())));
+  }
+
+  PaperFigures only(Predicate<ReviewSummary> wanted) {
+    return new PaperFigures(register, figures.only(wanted), themes);
+  }
+
+  List<PaperBlock> blocks() {
+    return Stream.of(timeliness(), reviews(), actions()).flatMap(Optional::stream).toList();
+  }
 
   Optional<PaperBlock> timeliness() {
     PolicyWords words = new PolicyWords(figures);
@@ -54,38 +73,19 @@ record PaperFigures(RequestContext request, Figures figures, boolean blind) {
                         bar(
                             "Closed while overdue",
                             CountedRow.matching(unfinished, row -> !row.review().isRunning()))),
-                    blind ? "" : outcomes(words.measured())));
+                    ""));
   }
 
   private static PaperBlock.Line bar(String label, List<CountedRow> rows) {
     return PaperBlock.Line.of(rows, label, rows.size());
   }
 
-  private static String outcomes(List<CountedRow> rows) {
-    List<String> clauses = new ArrayList<>();
-    grouped(rows, row -> row.review().decision().map(ReviewSummary.Decision::label).orElse(""))
-        .forEach(
-            (label, decided) -> {
-              if (!label.isEmpty()) {
-                clauses.add(
-                    decided.size() + (clauses.isEmpty() ? " led to “" : " to “") + label + "”");
-              }
-            });
-    return clauses.isEmpty() ? "" : "Of these, " + Sentence.and(clauses) + ".";
-  }
-
   Optional<PaperBlock> reviews() {
-    if (blind) {
-      return Optional.of(
-          PaperBlock.text(
-              PaperBlock.Kind.REVIEWS,
-              "Hidden during your blind audit",
-              Measure.HIDDEN_WHILE_BLIND));
-    }
+
     List<CountedRow> published = figures.rows(Measure.REVIEWS_PUBLISHED);
     List<CountedRow> underWay = figures.rows(Measure.REVIEWS_UNDER_WAY);
     List<CountedRow> all = Stream.concat(published.stream(), underWay.stream()).toList();
-    String theme = theme();
+    String theme = themes.flatMap(this::theme).orElse("");
     if (all.isEmpty() && theme.isEmpty()) {
       return Optional.empty();
     }
@@ -111,49 +111,37 @@ record PaperFigures(RequestContext request, Figures figures, boolean blind) {
   }
 
   /** Names only a theme about practice, since others describe people. */
-  private String theme() {
-    Map<Theme, List<CountedRow>> themes =
-        ThemeIndex.since(request, figures.period().first())
-            .byTheme(figures.period(), figures.reviews());
-    themes.keySet().removeIf(Theme::describesPeople);
-    return ThemeIndex.leading(themes)
-        .map(name -> name + " was the most common practice theme.")
-        .orElse("");
+  private Optional<String> theme(ThemeIndex index) {
+    Map<Theme, List<CountedRow>> found = index.byTheme(figures.period(), figures.reviews());
+    found.keySet().removeIf(Theme::describesPeople);
+    return ThemeIndex.leading(found)
+        .map(name -> "“" + name + "” was the most common practice theme.");
   }
 
-  /** Several groups can oversee one action, so none of them claims to have completed it. */
-  Optional<PaperBlock> actions(Function<CountedRow, String> owner, boolean ofGroup) {
+  Optional<PaperBlock> actions() {
     ActionGroups actions = figures.actions();
     if (actions.all().isEmpty()) {
       return Optional.empty();
     }
-    Stream<PaperBlock.Line> agencies =
-        grouped(actions.all(), owner).keySet().stream()
-            .map(name -> Map.entry(name, actions.filter(row -> owner.apply(row).equals(name))))
-            .sorted(Comparator.comparingInt(agency -> -agency.getValue().overdue().size()))
-            .map(agency -> line(agency.getKey(), agency.getValue()));
+    Function<CountedRow, String> owner =
+        row -> ActionOwnership.name(row.action().orElseThrow(), register);
+    Map<String, List<CountedRow>> completed = grouped(actions.completed(), owner);
+    List<PaperBlock.Line> lines = new ArrayList<>();
+    grouped(actions.all(), owner)
+        .forEach(
+            (name, all) ->
+                lines.add(
+                    PaperBlock.Line.of(
+                        all, name, completed.getOrDefault(name, List.of()).size(), all.size())));
     return Optional.of(
         new PaperBlock(
-            PaperBlock.Kind.ACTIONS,
-            (ofGroup ? "Agencies" : "We")
-                + " completed "
+            PaperBlock.Kind.COMPLETED,
+            "We completed "
                 + actions.completed().size()
                 + " of "
-                + Plural.count(actions.all().size(), "action")
-                + (ofGroup ? " that this group oversees" : ""),
-            Stream.concat(agencies, Stream.of(line("All agencies", actions))).toList(),
+                + Plural.count(actions.all().size(), "action"),
+            lines,
             impact()));
-  }
-
-  private static PaperBlock.Line line(String owner, ActionGroups own) {
-    return PaperBlock.Line.of(
-        own.all(),
-        owner,
-        own.overdue().size(),
-        own.inProgress().size(),
-        own.dropped().size(),
-        own.completed().size(),
-        own.all().size());
   }
 
   private String impact() {

@@ -1,19 +1,25 @@
 package org.candour.application.reporting.board;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.Passage.StatusTable;
+import org.candour.document.write.pdf.Passage.StatusTable.Label;
 import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.rule.Sentence;
 
-/** Lays the blocks of a board paper out for Word and PDF. */
+/** Lays the blocks of a board paper out for the screen, Word and PDF. */
 public record PaperLayout(List<PaperBlock> blocks) {
   public static final String LAST_12_MONTHS = "The last 12 months";
-  static final String DECISIONS = "For the board to decide";
+
   static final String YES = "Yes";
-  private static final String LATE = "Late, delayed, postponed or dropped";
+  private static final String LATE = "Late or waiting";
+  private static final String EARLIER_LATE = "Late, delayed, postponed or dropped";
 
   public static ReportStyle style(Letterhead letterhead, String title, LocalDate day) {
     return ReportStyle.briefing(
@@ -33,15 +39,15 @@ public record PaperLayout(List<PaperBlock> blocks) {
             ofKind(PaperBlock.Kind.VERDICT)
                 .map(block -> new Passage.Verdict(block.heading() + ".", block.note()))
                 .toList(),
-            chapter(LATE, late()),
-            chapter(DECISIONS, ofKind(PaperBlock.Kind.DECISIONS).flatMap(PaperLayout::content)),
+            chapter(
+                ofKind(PaperBlock.Kind.LATE).findAny().isPresent() ? EARLIER_LATE : LATE,
+                late().stream()),
+            ofKind(PaperBlock.Kind.DECISIONS)
+                .flatMap(block -> chapter(block.heading(), content(block)).stream())
+                .toList(),
             chapter(
                 period,
-                Stream.of(
-                        PaperBlock.Kind.TIMELINESS,
-                        PaperBlock.Kind.REVIEWS,
-                        PaperBlock.Kind.ACTIONS)
-                    .flatMap(this::ofKind)
+                figures().stream()
                     .flatMap(
                         block ->
                             Stream.concat(
@@ -57,40 +63,84 @@ public record PaperLayout(List<PaperBlock> blocks) {
         .toList();
   }
 
-  private Stream<PaperBlock> ofKind(PaperBlock.Kind kind) {
+  public List<PaperBlock> figures() {
+    return blocks.stream().filter(block -> block.kind().isFigure()).toList();
+  }
+
+  public Stream<PaperBlock> ofKind(PaperBlock.Kind kind) {
     return blocks.stream().filter(block -> block.kind() == kind);
   }
 
-  private static List<Passage> chapter(String heading, Stream<Passage> content) {
+  private static List<Passage> chapter(String heading, Stream<? extends Passage> content) {
     List<Passage> passages =
-        Stream.concat(Stream.of(new Passage.Chapter(heading, true)), content).toList();
+        Stream.<Passage>concat(Stream.of(new Passage.Chapter(heading, true)), content).toList();
     return passages.size() == 1 ? List.of() : passages;
   }
 
-  private Stream<Passage> late() {
-    List<Passage.StatusTable.Group> groups =
-        ofKind(PaperBlock.Kind.LATE)
-            .map(
-                block ->
-                    new Passage.StatusTable.Group(
-                        block.heading(), block.rows().stream().map(PaperLayout::lateRow).toList()))
-            .toList();
-    return groups.isEmpty()
-        ? Stream.empty()
-        : Stream.of(
-            new Passage.StatusTable(
-                LATE, List.of("What", "Owner", "First due", "Status and reason"), groups));
+  public List<StatusTable> late() {
+    return Stream.of(
+            ofKind(PaperBlock.Kind.TASKS).map(PaperLayout::tasks),
+            ofKind(PaperBlock.Kind.OWED_ACTIONS).map(PaperLayout::actions),
+            ofKind(PaperBlock.Kind.LATE).map(PaperLayout::frozenEarlier))
+        .flatMap(tables -> tables)
+        .toList();
   }
 
-  private static Passage.StatusTable.Row lateRow(List<String> cells) {
-    return new Passage.StatusTable.Row(
-        cells.get(0),
-        cells.get(1),
-        cells.get(2),
-        cells.get(3),
-        cells.get(4),
-        cells.get(5),
-        cells.get(6).equals(YES));
+  /** A heading without a reference is no single record, so each of its tasks has its own link. */
+  private static StatusTable tasks(PaperBlock block) {
+    List<StatusTable.Group> groups = new ArrayList<>();
+    for (PaperBlock.Line line : block.lines()) {
+      List<String> cells = line.cells();
+      if (!cells.get(0).isEmpty()) {
+        groups.add(
+            new StatusTable.Group(
+                cells.get(1).isEmpty() ? Label.of(cells.get(0)) : label(line), new ArrayList<>()));
+      }
+      StatusTable.Group group = groups.get(groups.size() - 1);
+      String path = group.heading().source().isEmpty() ? line.path() : "";
+      group.rows().add(row(new Label(cells.get(3), "", "", path), cells.get(4), cells));
+    }
+    return new StatusTable(List.of(block.heading(), "Task", "Owner", "First due"), groups);
+  }
+
+  private static StatusTable actions(PaperBlock block) {
+    Map<String, StatusTable.Group> byOwner = new LinkedHashMap<>();
+    for (PaperBlock.Line line : block.lines()) {
+      byOwner
+          .computeIfAbsent(
+              line.cells().get(4),
+              owner -> new StatusTable.Group(Label.of(owner), new ArrayList<>()))
+          .rows()
+          .add(row(label(line), line.cells().get(3), line.cells()));
+    }
+    return new StatusTable(
+        List.of(block.heading(), "Action", "Status", "First due"), List.copyOf(byOwner.values()));
+  }
+
+  private static StatusTable frozenEarlier(PaperBlock block) {
+    return new StatusTable(
+        List.of(block.heading(), "Status and reason", "Owner", "First due"),
+        block.rows().stream()
+            .map(
+                cells ->
+                    new StatusTable.Group(
+                        new Label(cells.get(0), cells.get(1), "", ""),
+                        List.of(
+                            new StatusTable.Row(
+                                new Label(cells.get(4), "", cells.get(5), ""),
+                                cells.get(2),
+                                cells.get(3),
+                                "",
+                                cells.get(6).equals(YES)))))
+            .toList());
+  }
+
+  private static Label label(PaperBlock.Line line) {
+    return new Label(line.cells().get(0), line.cells().get(1), line.cells().get(2), line.path());
+  }
+
+  private static StatusTable.Row row(Label what, String detail, List<String> cells) {
+    return new StatusTable.Row(what, detail, cells.get(5), cells.get(6), cells.get(7).equals(YES));
   }
 
   private static Stream<Passage> content(PaperBlock block) {
@@ -109,7 +159,9 @@ public record PaperLayout(List<PaperBlock> blocks) {
                       cells ->
                           new Passage.RunIn(
                               cells.get(0) + ":",
-                              " " + Sentence.withFullStop(cells.get(1)) + "\n" + cells.get(2)))
+                              " "
+                                  + (Sentence.withFullStop(cells.get(1)) + "\n" + cells.get(2))
+                                      .strip()))
                   .toList());
       case TIMELINESS ->
           new Passage.Bars(
@@ -123,6 +175,18 @@ public record PaperLayout(List<PaperBlock> blocks) {
                               cells.get(1),
                               rows.indexOf(cells) == 0))
                   .filter(bar -> bar.length() > 0)
+                  .toList());
+      case COMPLETED ->
+          new Passage.Bars(
+              "Actions completed",
+              rows.stream()
+                  .map(
+                      cells ->
+                          new Passage.Bars.Bar(
+                              cells.get(0),
+                              Long.parseLong(cells.get(1)),
+                              cells.get(1) + " of " + cells.get(2),
+                              true))
                   .toList());
       default -> new Passage.Table(block.heading(), block.kind().columns(), rows, true);
     };

@@ -41,8 +41,7 @@ final class WaitingItems {
   private final Framework framework;
   private final Predicate<Owner> isWanted;
 
-  private WaitingItems(
-      RequestContext request, ReviewSummaries summaries, Predicate<Owner> isWanted) {
+  WaitingItems(RequestContext request, ReviewSummaries summaries, Predicate<Owner> isWanted) {
     this.request = request;
     this.summaries = summaries;
     this.isWanted = isWanted;
@@ -69,27 +68,17 @@ final class WaitingItems {
                         || owner.isHeldBy(request.person(), summaries.day(), seats)));
   }
 
-  static WaitingItems forBoard(RequestContext request, ReviewSummaries summaries) {
-    Set<String> boards = Boards.ownerCodes(request.caller().framework());
-    return new WaitingItems(request, summaries, owner -> boards.contains(owner.code()));
-  }
-
-  /** A decision, and the code of whoever makes it. */
-  record Decision(ReviewSummary review, String owner, BoardOverview.Item unnamed) {
-    /** A matter is named by its title, and a case only by its reference. */
-    String subject(Quotations quotations) {
-      return quotations
-          .title(review)
-          .map(title -> title + " (" + review.reference() + ")")
-          .orElse(review.reference());
+  /** A decision that can be made now. */
+  record Decision(ReviewSummary review, Step step, Optional<LocalDate> due) {
+    String detail() {
+      return due.map(day -> "Due " + LondonTime.format(day) + ".").orElse("");
     }
 
-    BoardOverview.Item item(Quotations quotations) {
+    BoardOverview.Item item(MatterTitles titles) {
       return new BoardOverview.Item(
-          unnamed.kind(),
-          subject(quotations) + ": " + unnamed.title(),
-          unnamed.detail(),
-          unnamed.path());
+          step.signsOffDocument() ? "To sign off" : "To decide",
+          titles.name(review) + ": " + Sentence.uncapitalise(step.taskName()),
+          (review.typeOrPhase() + ". " + detail()).strip());
     }
   }
 
@@ -104,26 +93,14 @@ final class WaitingItems {
             meeting -> {
               Owner body = new Owner.OfBody(meeting.body(), meeting.body());
               return isWanted.test(body)
-                  && decisions.stream().allMatch(decision -> decision.owner().equals(body.code()));
+                  && decisions.stream()
+                      .allMatch(decision -> decision.step().owner().code().equals(body.code()));
             })
         .min(Comparator.comparing(MeetingRow::startsAt))
         .map(
             meeting ->
                 new BoardOverview.Meeting(
                     request.bodyName(meeting.body()), LondonTime.dayOf(meeting.startsAt())));
-  }
-
-  /** Returns the decisions that can be made now, most urgent first. */
-  List<Decision> decisions() {
-    return decisionsIn(summaries::canOpen);
-  }
-
-  /**
-   * Counts the decisions in records that the reader cannot open. It leaves out those in which they
-   * have a conflict of interest, because the count would tell them how that case stands.
-   */
-  int countUnopened() {
-    return decisionsIn(row -> summaries.access(row) == ReviewSummaries.Access.COUNTED).size();
   }
 
   /** Returns the requests to close a late action, if the board's decisions are wanted. */
@@ -133,7 +110,8 @@ final class WaitingItems {
         : Stream.empty();
   }
 
-  private List<Decision> decisionsIn(Predicate<ReviewSummary> wanted) {
+  /** Returns the decisions that can be made now in some records, most urgent first. */
+  List<Decision> decisionsIn(Predicate<ReviewSummary> wanted) {
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
         summaries.includingConflicts().stream()
             .filter(row -> !row.imported() && row.isRunning() && wanted.test(row))
@@ -170,30 +148,7 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
         .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
-        .map(step -> new Decision(review, step.owner().code(), item(review, task, step)));
-  }
-
-  private static BoardOverview.Item item(ReviewSummary review, Task task, Step step) {
-    boolean signOff =
-        step.questions().stream().anyMatch(question -> question.document().signsOff().isPresent());
-    String phase =
-        review
-            .position()
-            .filter(position -> review.kind() != ReviewSummary.Kind.MATTER)
-            .map(ReviewSummary.Position::phase)
-            .orElse(review.typeName());
-    int count = review.recommendations().size();
-    String recommendations =
-        signOff && count > 0 ? " It makes " + Plural.count(count, "recommendation") + "." : "";
-    String deadline =
-        task.dueBefore()
-            .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
-            .orElse("");
-    return new BoardOverview.Item(
-        signOff ? "To sign off" : "To decide",
-        Sentence.uncapitalise(step.taskName()),
-        phase + "." + recommendations + deadline,
-        review.path());
+        .map(step -> new Decision(review, step, task.lastDay()));
   }
 
   /** Returns the partnership's overdue actions as one item. */
@@ -213,16 +168,7 @@ final class WaitingItems {
                         + "."
                         + (imported == 0
                             ? ""
-                            : " This includes " + imported + " from imported history."),
-                    "overview#late"));
-  }
-
-  /** Returns whether the reader may open an action, live or imported, that is still open. */
-  boolean hasOpenActions(boolean imported) {
-    return summaries.includingConflicts().stream()
-        .filter(summaries::canOpen)
-        .flatMap(row -> row.actions().stream())
-        .anyMatch(action -> action.isOpen() && action.imported() == imported);
+                            : " This includes " + imported + " from imported history.")));
   }
 
   List<BoardOverview.Item> changes() {
@@ -255,10 +201,7 @@ final class WaitingItems {
                       Map.entry(
                           when,
                           new BoardOverview.Item(
-                              LondonTime.format(when),
-                              review.reference(),
-                              detail,
-                              review.path()))));
+                              LondonTime.format(when), review.reference(), detail))));
     }
   }
 }

@@ -17,6 +17,8 @@ import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.learning.FindingRow;
 import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reporting.summary.SummaryProjector;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.time.LondonTime;
@@ -37,21 +39,21 @@ public final class ThemeIndex {
 
   public ThemeIndex(RequestContext request) {
     this(
-        request,
+        new ReviewSummaryQuery(request).projector(),
         request.tx().repository(HistoryRepository.class).withoutText(request.partnership()));
   }
 
   /** Leaves out the imported reviews that found nothing from this day on. */
-  public static ThemeIndex since(RequestContext request, LocalDate first) {
+  public static ThemeIndex since(SummaryProjector records, LocalDate first) {
     return new ThemeIndex(
-        request,
-        request.tx().repository(HistoryRepository.class).activeSince(request.partnership(), first));
+        records,
+        records.tx().repository(HistoryRepository.class).activeSince(records.partnership(), first));
   }
 
-  private ThemeIndex(RequestContext request, List<PastReview> imported) {
-    themes = request.data().history().themes(LondonTime.dayOf(request.now()));
+  private ThemeIndex(SummaryProjector records, List<PastReview> imported) {
+    themes = records.data().history().themes(LondonTime.dayOf(records.now()));
     for (FindingRow finding :
-        request.tx().repository(LearningRepository.class).findings(request.partnership())) {
+        records.tx().repository(LearningRepository.class).findings(records.partnership())) {
       add(finding.caseId(), finding.review(), finding.themes(), finding.foundOn());
     }
     for (PastReview past : imported) {

@@ -1,14 +1,25 @@
 package org.candour.application.reporting.late;
 
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.DutyHistory;
 
 /** A policy does not say which body is its board, but the board approves the annual report. */
 public final class Boards {
@@ -16,7 +27,7 @@ public final class Boards {
 
   /** Returns the ids of the bodies that act as the board. */
   public static Set<String> of(Framework framework) {
-    return approvers(framework).flatMap(AnsweringGroups::bodyOf).collect(Collectors.toSet());
+    return approvers(framework).flatMap(Boards::bodyOf).collect(Collectors.toSet());
   }
 
   /** Returns the codes of the owners that act as the board. */
@@ -35,5 +46,34 @@ public final class Boards {
                     .stream())
         .flatMap(document -> document.signOffs().stream())
         .map(Step::owner);
+  }
+
+  /** Returns the id of the body that an owner is, or chairs. */
+  public static Stream<String> bodyOf(Owner owner) {
+    if (owner instanceof Owner.ChairOf chair) {
+      return Stream.of(chair.body());
+    }
+    return owner instanceof Owner.OfBody group ? Stream.of(group.body()) : Stream.empty();
+  }
+
+  /**
+   * Returns when the board last met, with attendance recorded. A meeting today has yet to see the
+   * paper. If there are several boards, each must have met.
+   */
+  static Optional<LocalDate> lastMeeting(RequestContext request) {
+    return of(request.caller().framework()).stream()
+        .map(body -> lastMeeting(request, body).orElse(LocalDate.MIN))
+        .min(Comparator.naturalOrder())
+        .filter(LocalDate.MIN::isBefore);
+  }
+
+  private static Optional<LocalDate> lastMeeting(RequestContext request, String body) {
+    LocalDate today = LondonTime.dayOf(request.now());
+    List<JournalEntry> journal =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    return DutyHistory.in(body, journal, today).meetings().getOrDefault(body, List.of()).stream()
+        .map(MeetingProgramme.Held::day)
+        .filter(today::isAfter)
+        .max(Comparator.naturalOrder());
   }
 }

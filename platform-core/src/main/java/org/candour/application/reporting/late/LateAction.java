@@ -1,21 +1,20 @@
 package org.candour.application.reporting.late;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.reviews.actions.ActionView;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
-/** An action, live or imported, that is overdue, postponed or dropped. */
+/** An action, live or imported, that is past its date, postponed or dropped. */
 record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing standing)
     implements LateWork {
-  /** An imported reference is free text, which may include a name. */
-  static final String PAST_REVIEW = "Past review";
 
   static Stream<LateAction> in(ReviewSummary review, LocalDate today) {
     return review.actions().stream()
@@ -28,7 +27,10 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
 
   private static Optional<LateItem.Standing> standingOf(ActionSummary action, LocalDate today) {
     if (action.isOverdue(today)) {
-      return Optional.of(LateItem.Standing.OVERDUE);
+      return Optional.of(
+          action.status() == ActionSummary.Status.AWAITING_SIGN_OFF
+              ? LateItem.Standing.AWAITING_SIGN_OFF
+              : LateItem.Standing.OVERDUE);
     }
     return action.isOpen()
         ? action.dates().filter(DueDates::isPostponed).map(dates -> LateItem.Standing.POSTPONED)
@@ -46,45 +48,40 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
   }
 
   @Override
-  public Optional<ReviewSummary> quotedFrom() {
-    return Optional.of(review);
-  }
-
-  @Override
   public String reference() {
-    return review.imported() ? PAST_REVIEW : review.reference();
+    return LateSources.reference(review);
   }
 
   @Override
-  public Optional<DueDates> dates() {
-    return action.dates();
+  public List<LateTask> tasks(RequestContext request) {
+    return List.of(
+        new LateTask(
+            review.imported() ? "past reviews" : review.typeName() + " " + review.reference(),
+            ActionOwnership.name(action, request.caller().framework().register()),
+            action.dates().map(DueDates::first),
+            action.dates(),
+            false,
+            standing,
+            LateTask.status(standing, action.dates(), "postponed")
+                + (action.status() == ActionSummary.Status.CLOSURE_REQUESTED
+                    ? ", owner asks to close it"
+                    : ""),
+            false));
   }
 
   @Override
-  public String status() {
-    return LateWork.super.status()
-        + (action.status() == ActionSummary.Status.CLOSURE_REQUESTED
-            ? ", owner asks to close it"
-            : "");
+  public Wording wording(LateSources sources) {
+    Optional<Wording> opened =
+        review.imported()
+            ? sources
+                .past(review)
+                .flatMap(past -> past.item(action.id()))
+                .map(item -> imported(sources, item))
+            : sources.action(review, action).map(live -> live(sources, live));
+    return opened.orElse(new Wording(Quote.NONE, Quote.fixed(reference()), "", Quote.NONE, ""));
   }
 
-  @Override
-  public Set<String> groups(AnsweringGroups groups, LateSources sources) {
-    return groups.ofActions(review, sources.request());
-  }
-
-  @Override
-  public Optional<Wording> wording(AnsweringGroups groups, LateSources sources) {
-    String owner =
-        action.agency().isEmpty()
-            ? "No single agency"
-            : groups.framework().register().agencyName(action.agency());
-    return review.imported()
-        ? imported(sources, owner)
-        : sources.action(review, action).map(live -> live(sources, live, owner));
-  }
-
-  private Wording live(LateSources sources, ActionStatus live, String owner) {
+  private Wording live(LateSources sources, ActionStatus live) {
     Optional<Quote> reason =
         Stream.of(
                 live.outcome().flatMap(ActionStatus.Update::text),
@@ -94,47 +91,22 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
             .flatMap(value -> sources.reason(review, value).stream())
             .findFirst();
     return new Wording(
-        sources.quote(review, live.description()).orElse(Quote.fixed("Action")),
+        sources
+            .quote(review, live.description())
+            .map(sources::shared)
+            .orElse(Quote.fixed("Action")),
         sources.name(review),
-        owner,
-        status(),
-        reason.orElse(Quote.NO_REASON),
-        action.dropped().map(day -> "Closure signed off on " + Sentence.day(day) + ".").orElse(""),
+        "",
+        reason.map(sources::shared).orElse(Quote.NONE),
         review.path() + "/actions/" + ActionView.number(live.action()));
   }
 
-  private Optional<Wording> imported(LateSources sources, String owner) {
-    Quote unnamed = Quote.fixed("Imported action");
-    if (sources.seesWithoutText(review)) {
-      return Optional.of(
-          new Wording(
-              unnamed,
-              Quote.fixed(PAST_REVIEW),
-              owner,
-              status(),
-              Quote.fixed("Ask the business unit for details"),
-              "",
-              ""));
-    }
-    return sources
-        .past(review)
-        .flatMap(
-            past ->
-                past.item(action.id())
-                    .map(
-                        item ->
-                            new Wording(
-                                sources.quote(review, item.text()).orElse(unnamed),
-                                review
-                                    .published()
-                                    .flatMap(day -> sources.quote(review, past.title()))
-                                    .or(() -> sources.quote(review, past.reference()))
-                                    .map(name -> name.orElse(PAST_REVIEW))
-                                    .orElse(Quote.fixed(PAST_REVIEW)),
-                                owner,
-                                status(),
-                                sources.quote(review, item.notes()).orElse(Quote.NO_REASON),
-                                "",
-                                review.path())));
+  private Wording imported(LateSources sources, PastItem item) {
+    return new Wording(
+        sources.quote(review, item.text()).orElse(Quote.fixed("Imported action")),
+        sources.name(review),
+        "",
+        sources.quote(review, item.notes()).orElse(Quote.NONE),
+        review.path());
   }
 }

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /** How much work is behind, and the sentences that say so on every page and paper. */
@@ -47,7 +46,7 @@ public record LateCounts(Map<Key, Long> counts) {
         : clause(LateItem.Standing.OVERDUE);
   }
 
-  /** Such as "Another review is delayed, and 1 action has been dropped." It may be empty. */
+  /** Such as "1 more review is delayed, and 1 action has been dropped." It may be empty. */
   public String remainder() {
     List<String> clauses =
         Arrays.stream(LateItem.Standing.values())
@@ -78,8 +77,6 @@ public record LateCounts(Map<Key, Long> counts) {
         standing != LateItem.Standing.OVERDUE
             && standing != LateItem.Standing.DROPPED
             && count(kind, LateItem.Standing.OVERDUE) > 0;
-    return (further ? Plural.choose(number, "another", number + " other") : String.valueOf(number))
-        + " "
-        + kind.noun(number);
+    return number + (further ? " more " : " ") + kind.noun(number);
   }
 }

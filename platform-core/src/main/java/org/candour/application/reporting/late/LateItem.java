@@ -2,25 +2,24 @@ package org.candour.application.reporting.late;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
 
 /**
- * One piece of work that is behind, as its reader may see it.
+ * One piece of work that is behind. Every reader gets the policy's words and the dates. Only one
+ * who can open its record gets typed text and a path.
  *
  * @param id identifies the work within its kind and reference
- * @param title what it is, in the policy's words; empty if the reader may not know
+ * @param title what it is; empty for an action that the reader cannot open
  * @param reference the reference of its case or matter; empty for a recurring task
  * @param source the review's published title, or else its reference
- * @param owner the name of an agency or group; empty if the reader may not know
- * @param groups the ids of the groups that answer for it
- * @param dates empty if it has no due date
- * @param statusText the standing in full, such as "Overdue, postponed to 30 June"
- * @param reason the latest reason, or a sentence that says why none is quoted
- * @param path its page below the partnership's, if the reader may open it
+ * @param tasks what is behind in it, worst first. There is at least one
+ * @param delay the kind of its delay; may be empty
+ * @param reason the latest reason; may be empty
+ * @param path its page below the partnership's
  */
 public record LateItem(
     Kind kind,
@@ -28,29 +27,51 @@ public record LateItem(
     String title,
     String reference,
     String source,
-    String owner,
-    Set<String> groups,
-    Optional<DueDates> dates,
     Standing standing,
-    String statusText,
+    List<LateTask> tasks,
+    String delay,
     String reason,
     Optional<String> path) {
 
-  /** By kind, and then oldest first. */
+  /** By kind, and then oldest first, beginning with what is overdue. */
   public static final Comparator<LateItem> ORDER =
       Comparator.comparing(LateItem::kind)
-          .thenComparing(item -> item.dates().map(DueDates::first).orElse(LocalDate.MAX))
+          .thenComparing(item -> item.standing() != Standing.OVERDUE)
+          .thenComparing(item -> item.tasks().get(0).first().orElse(LocalDate.MAX))
           .thenComparing(LateItem::reference)
           .thenComparing(LateItem::id);
 
   public LateItem {
-    groups = Set.copyOf(groups);
+    tasks = List.copyOf(tasks);
+  }
+
+  /** Returns the one task that stands for it: its own time limit if that is as bad as any. */
+  public LateTask lead() {
+    LateTask worst = tasks.get(0);
+    return tasks.stream()
+        .filter(task -> task.ofReview() && task.standing() == worst.standing())
+        .findFirst()
+        .orElse(worst);
+  }
+
+  public Optional<DueDates> dates() {
+    return lead().dates();
+  }
+
+  /** Returns its standing in full, such as "Overdue, postponed to 30 June". */
+  public String statusText() {
+    if (delay.isEmpty()) {
+      return lead().status();
+    }
+    return lead().standing() == Standing.DELAYED
+        ? delay
+        : lead().status() + ", " + Sentence.uncapitalise(delay);
   }
 
   /** The kinds of work, in the order in which they are listed. */
   public enum Kind {
-    REFERRAL("referral", "referrals"),
     REVIEW("review", "reviews"),
+    REFERRAL("referral", "referrals"),
     ACTION("action", "actions"),
     RECURRING_TASK("recurring task", "recurring tasks"),
     BUSINESS("item of business", "items of business");
@@ -77,6 +98,10 @@ public record LateItem(
     OVERDUE("is overdue", "are overdue"),
     DELAYED("is delayed", "are delayed"),
     PAST_TARGET("is past its target date", "are past their target dates"),
+    WAITING("has waited over 3 months", "have waited over 3 months"),
+    CHALLENGED("has an unanswered challenge", "have unanswered challenges"),
+    AWAITING_SIGN_OFF(
+        "is past its date and awaiting sign-off", "are past their dates and awaiting sign-off"),
     POSTPONED("has been postponed", "have been postponed"),
     DROPPED("has been dropped", "have been dropped");
 

@@ -1,31 +1,31 @@
 package org.candour.application.reporting.late;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.HomeListRepository.HomeList;
-import org.candour.application.meetings.DueDuty;
+import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.OwedTask;
+import org.candour.engine.summary.ReviewSummary;
 
 /**
- * Lists everything that is late, delayed, postponed or dropped today, whatever its year or stage.
+ * Lists everything that is late or waiting today, whatever its year or stage.
  *
- * <p>A case in which the reader has a conflict of interest, or that they are auditing blind, is
- * neither listed nor counted. Even a row without a name would reveal its status.
+ * <p>A case in which the reader has a conflict of interest or a blind step, or that they are
+ * auditing blind, is neither listed nor counted. Even a row without a name would reveal its status.
  */
 public record LateListQuery(RequestContext request) {
   private static final Set<HomeList> EVERY_LIST = Set.of(HomeList.values());
@@ -40,7 +40,9 @@ public record LateListQuery(RequestContext request) {
     return list(group, SearchScope.Others.PEOPLE);
   }
 
-  /** Counts the reader's list from projections, without opening a case. */
+  /**
+   * Counts the reader's list from projections, apart from the dropped actions, which need no work.
+   */
   public LateCounts counts() {
     return counts(EVERY_LIST);
   }
@@ -54,8 +56,11 @@ public record LateListQuery(RequestContext request) {
   public record Outline(LateCounts counts, Set<String> overdueReviews) {}
 
   public Outline outline(Set<HomeList> withRows) {
-    UnfinishedWork unfinished = unfinished(withRows);
-    List<LateWork> found = find(unfinished, withRows, this::lastBoardMeeting);
+    UnfinishedWork unfinished = unfinished(withRows, Optional.empty());
+    List<LateWork> found =
+        Stream.concat(
+                actions(unfinished, Optional.empty()), tasks(unfinished, withRows, task -> true))
+            .toList();
     Map<String, String> caseIds =
         unfinished.cases().keySet().stream()
             .collect(Collectors.toMap(CaseRow::reference, CaseRow::id));
@@ -69,7 +74,7 @@ public record LateListQuery(RequestContext request) {
         found.stream()
             .filter(
                 work ->
-                    work instanceof LateReview
+                    caseIds.containsKey(work.reference())
                         && work.kind() == LateItem.Kind.REVIEW
                         && work.standing() == LateItem.Standing.OVERDUE)
             .map(work -> caseIds.get(work.reference()) + "/" + work.id())
@@ -77,125 +82,93 @@ public record LateListQuery(RequestContext request) {
   }
 
   private LateList list(Optional<String> group, SearchScope.Others others) {
-    record Row(LateWork work, Set<String> groups, Optional<LateWork.Wording> wording) {}
-    UnfinishedWork unfinished = unfinished(EVERY_LIST);
-    Optional<LocalDate> since = lastBoardMeeting();
-    LateSources sources = new LateSources(request, unfinished);
-    AnsweringGroups answering = new AnsweringGroups(request.caller().framework());
-    List<Row> rows = new ArrayList<>();
-    List<LateWork> found = find(unfinished, EVERY_LIST, () -> since);
-    sources.read(found);
-    for (LateWork work : found) {
-      Set<String> groups = work.groups(answering, sources);
-      if (group.map(groups::contains).orElse(true)) {
-        rows.add(new Row(work, groups, work.wording(answering, sources)));
-      }
-    }
+    record Row(LateWork work, LateWork.Wording wording) {}
+    Optional<LocalDate> met = Boards.lastMeeting(request);
+    Optional<LocalDate> droppedSince = Optional.of(met.orElse(LocalDate.EPOCH));
+    UnfinishedWork unfinished = unfinished(EVERY_LIST, droppedSince);
+    List<LateAction> actions =
+        actions(unfinished, droppedSince)
+            .filter(
+                late ->
+                    group
+                        .map(body -> ActionOwnership.isLogOf(body, late.review(), request))
+                        .orElse(true))
+            .toList();
+    LateSources sources = new LateSources(request, unfinished, others != SearchScope.Others.NONE);
+    sources.read(actions);
+    List<Row> rows =
+        Stream.concat(
+                actions.stream(),
+                tasks(
+                    unfinished,
+                    EVERY_LIST,
+                    task -> group.map(task.owner()::belongsTo).orElse(true)))
+            .map(work -> new Row(work, work.wording(sources)))
+            .toList();
     sources.logAccess();
     QuoteCheck check =
-        new QuoteCheck(
-            request,
-            rows.stream().flatMap(row -> row.wording().stream()).flatMap(LateWork.Wording::quotes),
-            others);
+        new QuoteCheck(request, rows.stream().flatMap(row -> row.wording().quotes()), others);
     return new LateList(
-        today(),
-        since,
-        rows.stream().map(row -> item(row.work(), row.groups(), row.wording(), check)).toList());
+        today(), met, rows.stream().map(row -> item(row.work(), row.wording(), check)).toList());
   }
 
-  private static LateItem item(
-      LateWork work, Set<String> groups, Optional<LateWork.Wording> wording, QuoteCheck check) {
+  private LateItem item(LateWork work, LateWork.Wording wording, QuoteCheck check) {
     return new LateItem(
         work.kind(),
         work.id(),
-        wording.map(words -> check.print(words.title())).orElse(""),
+        check.print(wording.title()),
         work.reference(),
-        wording.map(words -> check.print(words.source())).orElse(work.reference()),
-        wording.map(LateWork.Wording::owner).orElse(""),
-        groups,
-        work.dates(),
+        check.print(wording.source()),
         work.standing(),
-        wording.map(LateWork.Wording::status).orElseGet(work::status),
-        wording
-            .map(
-                words ->
-                    (Sentence.withFullStop(check.print(words.reason())) + " " + words.note())
-                        .strip())
-            .orElse(""),
-        wording.map(LateWork.Wording::path).filter(path -> !path.isEmpty()));
+        work.tasks(request),
+        wording.delay(),
+        Sentence.withFullStop(check.print(wording.reason())),
+        Optional.of(wording.path()).filter(path -> !path.isEmpty()));
   }
 
-  private UnfinishedWork unfinished(Set<HomeList> withRows) {
-    Set<String> excluded =
-        withRows.contains(HomeList.EXCLUSIONS)
-            ? Set.copyOf(
-                request.tx().parties().casesExcluding(request.partnership(), request.person()))
-            : Set.of();
-    return new ReviewSummaryQuery(request)
-        .readUnfinished(excluded, withRows.contains(HomeList.IMPORTED_HISTORY));
+  private UnfinishedWork unfinished(Set<HomeList> withRows, Optional<LocalDate> droppedSince) {
+    ReviewSummaryQuery summaries = new ReviewSummaryQuery(request);
+    return summaries.readUnfinished(
+        withRows.contains(HomeList.EXCLUSIONS) ? summaries.conflicts() : Set.of(),
+        withRows.contains(HomeList.IMPORTED_HISTORY),
+        droppedSince);
   }
 
-  private List<LateWork> find(
-      UnfinishedWork unfinished,
-      Set<HomeList> withRows,
-      Supplier<Optional<LocalDate>> droppedSince) {
-    List<LateWork> found = new ArrayList<>(actions(unfinished, droppedSince));
+  /** Finds the work other than actions in which a wanted task is behind. */
+  private Stream<LateWork> tasks(
+      UnfinishedWork unfinished, Set<HomeList> withRows, Predicate<OwedTask> wanted) {
+    List<LateWork> reviews = new ArrayList<>();
+    List<SingleTask> single = new ArrayList<>(new LateDuties(request).all().toList());
+    LateReferrals referrals = new LateReferrals(request);
     unfinished
         .cases()
         .forEach(
             (row, summary) -> {
-              LateReferral.withoutReview(row, summary, request.now()).ifPresent(found::add);
-              summary
-                  .reviews()
-                  .forEach(
-                      review ->
-                          LateReview.of(review, summary.deadlines(), request.now())
-                              .ifPresent(found::add));
+              referrals.withoutReview(row, summary).ifPresent(single::add);
+              for (ReviewSummary review : summary.reviews()) {
+                LateReview.of(review, summary.tasks().stream().filter(wanted), request.now())
+                    .ifPresent(reviews::add);
+              }
             });
-    unfinished
-        .imported()
-        .forEach(review -> LatePastReview.of(review, request).ifPresent(found::add));
-    DueDuty.overdue(request).forEach(due -> found.add(new LateDuty(due)));
+    PastReviewSummariser past = new PastReviewSummariser(request.data());
+    for (ReviewSummary review : unfinished.imported()) {
+      LateReview.of(review, past.deadlines(review).stream().filter(wanted), request.now())
+          .ifPresent(reviews::add);
+    }
     if (withRows.contains(HomeList.PUBLIC_REFERRALS)) {
-      LateReferral.waiting(request).forEach(found::add);
+      referrals.waiting().forEach(single::add);
     }
-    return found;
+    return Stream.concat(
+        reviews.stream(), single.stream().filter(late -> wanted.test(late.task())));
   }
 
-  private List<LateAction> actions(
-      UnfinishedWork unfinished, Supplier<Optional<LocalDate>> droppedSince) {
-    List<LateAction> actions =
-        Stream.concat(
-                unfinished.cases().values().stream().flatMap(summary -> summary.reviews().stream()),
-                unfinished.imported().stream())
-            .flatMap(review -> LateAction.in(review, today()))
-            .toList();
-    if (actions.stream().noneMatch(late -> late.standing() == LateItem.Standing.DROPPED)) {
-      return actions;
-    }
-    LocalDate since = droppedSince.get().orElse(LocalDate.MIN);
-    return actions.stream()
-        .filter(late -> late.action().dropped().filter(since::isAfter).isEmpty())
-        .toList();
-  }
-
-  /** A meeting today has yet to see the list. If there are several boards, each must have met. */
-  private Optional<LocalDate> lastBoardMeeting() {
-    List<Optional<Instant>> meetings =
-        Boards.of(request.caller().framework()).stream()
-            .map(
-                body ->
-                    request
-                        .tx()
-                        .meetings()
-                        .lastBefore(request.partnership(), body, LondonTime.startOf(today())))
-            .toList();
-    return meetings.stream().anyMatch(Optional::isEmpty)
-        ? Optional.empty()
-        : meetings.stream()
-            .flatMap(Optional::stream)
-            .min(Comparator.naturalOrder())
-            .map(LondonTime::dayOf);
+  private Stream<LateAction> actions(UnfinishedWork unfinished, Optional<LocalDate> droppedSince) {
+    LocalDate since = droppedSince.orElse(LocalDate.MAX);
+    return Stream.concat(
+            unfinished.cases().values().stream().flatMap(summary -> summary.reviews().stream()),
+            unfinished.imported().stream())
+        .flatMap(review -> LateAction.in(review, today()))
+        .filter(late -> late.action().dropped().filter(since::isAfter).isEmpty());
   }
 
   private LocalDate today() {

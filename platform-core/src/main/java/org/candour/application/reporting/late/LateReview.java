@@ -1,97 +1,60 @@
 package org.candour.application.reporting.late;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.DueDates;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.DelayHistory;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.engine.summary.OpenDeadline;
+import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.engine.validation.Journal;
 
 /**
- * A review or item of business that is behind. It has one row, however many dates it has missed.
+ * A review or item of business that is behind. It has one row, however many of its tasks are.
  *
- * @param deadline the one that the row gives; empty for a delay while no date is set
- * @param others how many other tasks are overdue
- * @param missed the first date that an agency missed, if it still owes that return
- * @param pastTarget whether the row's date is a target that has passed
+ * @param behind those tasks, worst and then oldest first; or the next one, if it is only delayed
  */
-record LateReview(
-    ReviewSummary review,
-    LateItem.Standing standing,
-    Optional<OpenDeadline> deadline,
-    long others,
-    Optional<LocalDate> missed,
-    boolean pastTarget)
+record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTask> behind)
     implements LateWork {
-  private static final Comparator<OpenDeadline> OWN_LIMIT_THEN_OLDEST =
-      Comparator.comparing((OpenDeadline due) -> !due.ofReview())
-          .thenComparing(OpenDeadline::first);
 
-  static Optional<LateReview> of(ReviewSummary review, List<OpenDeadline> ofCase, Instant now) {
-    List<OpenDeadline> open =
-        ofCase.stream()
-            .filter(due -> due.review().equals(review.review()))
-            .sorted(OWN_LIMIT_THEN_OLDEST)
+  static Optional<LateReview> of(ReviewSummary review, Stream<OwedTask> ofCase, Instant now) {
+    Function<OwedTask, Optional<LateItem.Standing>> standing =
+        task -> LateTask.standingOf(task.timing(), now);
+    List<OwedTask> open =
+        ofCase
+            .filter(task -> task.review().equals(review.review()))
+            .sorted(Comparator.comparing((OwedTask task) -> task.timing().first()))
             .toList();
-    List<OpenDeadline> overdue =
-        open.stream().filter(due -> !due.target() && due.hasPassed(now)).toList();
-    Optional<LocalDate> missed =
-        open.stream().flatMap(due -> due.missed().stream()).min(Comparator.naturalOrder());
-    if (!overdue.isEmpty()) {
-      return Optional.of(
-          new LateReview(
-              review,
-              LateItem.Standing.OVERDUE,
-              Optional.of(overdue.get(0)),
-              overdue.stream().map(due -> List.of(due.step(), due.owner())).distinct().count() - 1,
-              missed,
-              false));
+    List<OwedTask> behind =
+        open.stream()
+            .filter(task -> standing.apply(task).isPresent())
+            .sorted(Comparator.comparing(task -> standing.apply(task).orElseThrow()))
+            .toList();
+    Optional<LateItem.Standing> worst = behind.stream().findFirst().flatMap(standing);
+    if (review.delay().isEmpty() || worst.equals(Optional.of(LateItem.Standing.OVERDUE))) {
+      return worst.map(found -> new LateReview(review, found, behind));
     }
-    Optional<OpenDeadline> passed = open.stream().filter(due -> due.hasPassed(now)).findFirst();
-    if (review.delay().isPresent()) {
-      return Optional.of(
-          new LateReview(
-              review,
-              LateItem.Standing.DELAYED,
-              passed.or(() -> open.stream().findFirst()),
-              0,
-              missed,
-              passed.isPresent()));
-    }
-    return passed
+    return open.stream()
+        .min(
+            Comparator.comparing((OwedTask task) -> !task.ofReview())
+                .thenComparing(task -> task.timing().dates().isEmpty()))
         .map(
-            due ->
+            next ->
                 new LateReview(
-                    review, LateItem.Standing.PAST_TARGET, Optional.of(due), 0, missed, true))
-        .or(
-            () ->
-                open.stream()
-                    .filter(due -> due.dates().isPostponed())
-                    .findFirst()
-                    .map(
-                        due ->
-                            new LateReview(
-                                review,
-                                LateItem.Standing.POSTPONED,
-                                Optional.of(due),
-                                0,
-                                missed,
-                                false)));
+                    review, LateItem.Standing.DELAYED, behind.isEmpty() ? List.of(next) : behind));
   }
 
   @Override
@@ -103,118 +66,59 @@ record LateReview(
 
   @Override
   public String id() {
-    return review.review();
-  }
-
-  @Override
-  public Optional<ReviewSummary> quotedFrom() {
-    boolean quotes =
-        kind() == LateItem.Kind.BUSINESS
-            || review.published().isPresent()
-            || !review.delays().isEmpty()
-            || dates().filter(DueDates::isPostponed).isPresent();
-    return quotes ? Optional.of(review) : Optional.empty();
+    return review.imported() ? review.subject() : review.review();
   }
 
   @Override
   public String reference() {
-    return review.reference();
+    return LateSources.reference(review);
   }
 
+  /** A task that has missed several dates is listed once, and again for the review's own limit. */
   @Override
-  public Optional<DueDates> dates() {
-    return deadline.map(OpenDeadline::dates);
-  }
-
-  @Override
-  public Set<String> groups(AnsweringGroups groups, LateSources sources) {
-    return groups.of(review);
-  }
-
-  @Override
-  public Optional<Wording> wording(AnsweringGroups groups, LateSources sources) {
-    return sources.canOpen(review)
-        ? Optional.of(
-            new Wording(
-                title(sources),
-                sources.name(review),
-                groups.owner(review, deadline),
-                fullStatus(),
-                reason(sources).orElse(Quote.NO_REASON),
-                note(LondonTime.dayOf(sources.request().now())),
-                review.path()))
-        : Optional.empty();
-  }
-
-  @Override
-  public String status() {
-    return (standing == LateItem.Standing.DELAYED
-            ? delayed(LateWork.super.status())
-            : LateWork.super.status())
-        + (deadline.flatMap(OpenDeadline::missed).isPresent() ? " after a missed deadline" : "");
-  }
-
-  private Quote title(LateSources sources) {
-    String task =
-        deadline
-            .filter(due -> !due.ofReview())
-            .map(due -> ": " + Sentence.uncapitalise(due.task()))
-            .orElse("");
-    if (kind() == LateItem.Kind.REVIEW) {
-      return Quote.fixed(
-          review.position().map(ReviewSummary.Position::phase).orElse(review.typeName()) + task);
+  public List<LateTask> tasks(RequestContext request) {
+    Map<List<Object>, LateTask> tasks = new LinkedHashMap<>();
+    for (OwedTask owed : behind) {
+      LateTask task = LateTask.of(owed, request);
+      tasks.putIfAbsent(List.of(owed.step(), task.owner(), task.ofReview()), task);
     }
-    String plain = review.typeName() + task;
-    return sources
-        .visible(review)
-        .flatMap(seen -> new MatterAnswers(seen.journal(), sources.request().now()).title())
-        .flatMap(title -> sources.quote(review, title + task))
-        .map(quote -> quote.orElse(plain))
-        .orElse(Quote.fixed(plain));
+    List<LateTask> limits = tasks.values().stream().filter(LateTask::ofReview).toList();
+    return tasks.values().stream()
+        .filter(task -> task.ofReview() || limits.stream().noneMatch(limit -> limit.covers(task)))
+        .toList();
   }
 
-  private String delayed(String delay) {
-    return pastTarget ? "Past its target date, " + Sentence.uncapitalise(delay) : delay;
+  @Override
+  public Wording wording(LateSources sources) {
+    boolean open = sources.canOpen(review);
+    return new Wording(
+        (open ? matterTitle(sources) : Optional.<Quote>empty()).orElse(Quote.fixed(typeOrPhase())),
+        sources.name(review),
+        review.delay().map(Delay::statusText).orElse(""),
+        open ? reason(sources).orElse(Quote.NONE) : Quote.NONE,
+        open ? review.path() : "");
   }
 
-  private String fullStatus() {
-    return review
-        .delay()
-        .map(Delay::statusText)
-        .map(
-            delay ->
-                standing == LateItem.Standing.DELAYED
-                    ? delayed(delay)
-                    : status() + ", " + Sentence.uncapitalise(delay))
-        .orElseGet(this::status);
+  private String typeOrPhase() {
+    return review.imported()
+        ? PolicyWords.kind(review) + review.originNote()
+        : review.typeOrPhase();
   }
 
-  private String note(LocalDate today) {
-    String more =
-        others == 0
-            ? ""
-            : " " + Plural.count(others, "other task is", "other tasks are") + " overdue.";
-    String target =
-        review
-            .position()
-            .flatMap(ReviewSummary.Position::clock)
-            .filter(clock -> !pastTarget && clock.target() && clock.due().isBefore(today))
-            .map(
-                clock ->
-                    " It is also past its overall target date of "
-                        + Sentence.day(clock.due())
-                        + ".")
-            .orElse("");
-    return (review.delay().map(delay -> delay.reviewText(today)).orElse("")
-            + more
-            + missed.map(day -> " " + StepDeadline.missedText(day)).orElse("")
-            + target)
-        .strip();
+  private Optional<Quote> matterTitle(LateSources sources) {
+    return kind() == LateItem.Kind.REVIEW
+        ? Optional.empty()
+        : sources
+            .visible(review)
+            .flatMap(seen -> new MatterAnswers(seen.journal(), sources.request().now()).title())
+            .flatMap(title -> sources.quote(review, title))
+            .map(quote -> quote.orElse(review.typeName()));
   }
 
   private Optional<Quote> reason(LateSources sources) {
-    boolean extended = dates().filter(DueDates::isPostponed).isPresent();
-    if (review.delays().isEmpty() && !extended) {
+    Optional<OwedTask> extended =
+        behind.stream().filter(task -> task.timing().isExtended()).findFirst();
+    if (review.delays().isEmpty() && extended.isEmpty()) {
       return Optional.empty();
     }
     return sources
@@ -238,16 +142,16 @@ record LateReview(
                                       .orElseThrow()
                                       .meanings()))
                       .map(DelayHistory.GivenReason::value);
-              return extended && (review.delay().isEmpty() || delay.isEmpty())
-                  ? agencyReason(journal).or(() -> extensionReason(journal))
+              return extended.isPresent() && (review.delay().isEmpty() || delay.isEmpty())
+                  ? agencyReason(journal, extended.get())
+                      .or(() -> extensionReason(journal, extended.get().step()))
                   : delay;
             })
         .flatMap(value -> sources.reason(review, value));
   }
 
   /** Returns why the agency that owes the step was given its own date. */
-  private Optional<Value> agencyReason(Journal journal) {
-    OpenDeadline due = deadline.orElseThrow();
+  private static Optional<Value> agencyReason(Journal journal, OwedTask due) {
     return journal
         .active(AgencyEvent.AgenciesAsked.class)
         .filter(
@@ -257,14 +161,15 @@ record LateReview(
                     && asked.by().isPresent())
         .filter(
             asked ->
-                StepDeadline.agencyOf(due.owner()).filter(asked.agencies()::contains).isPresent())
+                StepDeadline.agencyOf(due.owner().code())
+                    .filter(asked.agencies()::contains)
+                    .isPresent())
         .reduce((earlier, later) -> later)
         .map(asked -> asked.answers().get(CommandContext.WHY));
   }
 
   /** A step without an extension of its own moved with that of a decision. */
-  private Optional<Value> extensionReason(Journal journal) {
-    String step = deadline.orElseThrow().step();
+  private Optional<Value> extensionReason(Journal journal, String step) {
     return journal
         .active(ProgressEvent.Extended.class)
         .filter(each -> each.review().equals(review.review()))

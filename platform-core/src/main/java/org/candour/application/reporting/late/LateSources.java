@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -23,6 +24,7 @@ import org.candour.application.reviews.actions.ActionAccessPolicy;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.summary.ActionSummary;
@@ -30,45 +32,72 @@ import org.candour.engine.summary.ReviewSummary;
 
 /** Opens the records that the list quotes, each once and only as far as the reader may. */
 final class LateSources {
+  /** An imported reference is free text, which may include a name. */
+  private static final String PAST_REVIEW = "Past review";
+
   private final RequestContext request;
   private final Function<ReviewSummary, ReviewSummaries.Access> access;
   private final Map<String, CaseRow> rows = new HashMap<>();
-  private final Set<String> blind = new HashSet<>();
+
   private final Map<String, Optional<VisibleCase>> cases = new HashMap<>();
-  private final Map<String, List<ActionStatus>> plans = new HashMap<>();
+  private final Map<String, ActionPlan> plans = new HashMap<>();
   private final Map<String, PastReview> imported = new HashMap<>();
-  private final Map<String, CaseListings.Listed> listings = new HashMap<>();
+
   private final Set<String> quoted = new TreeSet<>();
 
-  LateSources(RequestContext request, UnfinishedWork work) {
+  /** The ids of the cases whose shared text needs no second search. */
+  private final Set<String> cleared = new HashSet<>();
+
+  LateSources(RequestContext request, UnfinishedWork work, boolean forPaper) {
     this.request = request;
     access = work.access().get();
     work.cases()
         .forEach(
             (row, summary) -> {
               rows.put(row.id(), row);
-              if (summary.blind()) {
-                blind.add(row.id());
+              if (!forPaper && !summary.sharesMatches()) {
+                cleared.add(row.id());
               }
             });
   }
 
-  /** Reads the records that this work quotes, in a fixed number of queries. Call it first. */
-  void read(List<LateWork> work) {
-    Map<Boolean, List<ReviewSummary>> byOrigin =
-        work.stream()
-            .flatMap(each -> each.quotedFrom().stream())
-            .filter(review -> access.apply(review) == ReviewSummaries.Access.OPEN)
-            .collect(Collectors.partitioningBy(ReviewSummary::imported));
-    List<CaseRow> live = byOrigin.getOrDefault(false, List.of()).stream().map(this::row).toList();
-    request.data().cases().readAhead(live);
-    listings.putAll(request.listings().of(live.stream().map(CaseRow::id).toList()));
+  static String reference(ReviewSummary review) {
+    return review.imported() ? PAST_REVIEW : review.reference();
+  }
+
+  /** Reads the text of these actions, in a fixed number of queries. Call it first. */
+  void read(List<LateAction> actions) {
+    Set<List<String>> live =
+        actions.stream()
+            .filter(late -> !late.review().imported())
+            .map(late -> List.of(late.review().subject(), late.id()))
+            .collect(Collectors.toSet());
+    if (!live.isEmpty()) {
+      boolean dropped =
+          actions.stream().anyMatch(late -> late.standing() == LateItem.Standing.DROPPED);
+      new ActionAccessPolicy(request)
+          .read(
+              ActionFilter.all()
+                  .in(
+                      state ->
+                          state.isOutstanding()
+                              || (dropped && state == ActionStatus.State.GIVEN_UP)),
+              row -> live.contains(List.of(row.caseId(), row.action())))
+          .forEach((id, seen) -> plans.put(id, seen.plan()));
+      request
+          .tx()
+          .repository(DisclosureRepository.class)
+          .tasks(request.partnership())
+          .forEach(task -> cleared.remove(task.subject()));
+    }
     request
         .tx()
         .repository(HistoryRepository.class)
         .byIds(
             request.partnership(),
-            byOrigin.getOrDefault(true, List.of()).stream()
+            actions.stream()
+                .map(LateAction::review)
+                .filter(review -> review.imported() && canOpen(review))
                 .map(ReviewSummary::subject)
                 .distinct()
                 .toList())
@@ -79,15 +108,8 @@ final class LateSources {
     return request;
   }
 
-  /** The stage of a review could give away a step that is hidden until the reader takes theirs. */
   boolean canOpen(ReviewSummary review) {
-    return access.apply(review) == ReviewSummaries.Access.OPEN
-        && (!blind.contains(review.subject())
-            || visible(review).filter(seen -> seen.hiddenSteps().isEmpty()).isPresent());
-  }
-
-  boolean seesWithoutText(ReviewSummary review) {
-    return access.apply(review) == ReviewSummaries.Access.WITHOUT_TEXT;
+    return access.apply(review) == ReviewSummaries.Access.OPEN;
   }
 
   Optional<VisibleCase> visible(ReviewSummary review) {
@@ -108,23 +130,25 @@ final class LateSources {
 
   /** The owner of an action reads it without access to its case. */
   Optional<ActionStatus> action(ReviewSummary review, ActionSummary action) {
-    if (!canOpen(review) && !request.caller().agencies().contains(action.agency())) {
-      return Optional.empty();
-    }
-    return plans
-        .computeIfAbsent(
-            review.subject(), id -> new ActionAccessPolicy(request).actionsIn(listed(review)))
-        .stream()
-        .filter(live -> live.action().equals(action.id()))
-        .findFirst();
+    return Optional.ofNullable(plans.get(review.subject()))
+        .flatMap(plan -> plan.action(action.id()));
   }
 
   Optional<PastReview> past(ReviewSummary review) {
-    return canOpen(review) ? Optional.ofNullable(imported.get(review.subject())) : Optional.empty();
+    return Optional.ofNullable(imported.get(review.subject()));
   }
 
   /** Returns the title under which a review is published, or else its reference. */
   Quote name(ReviewSummary review) {
+    if (review.imported()) {
+      return review
+          .published()
+          .flatMap(day -> past(review))
+          .flatMap(past -> quote(review, past.title()))
+          .or(() -> quote(review, canOpen(review) ? review.reference() : ""))
+          .map(name -> name.orElse(PAST_REVIEW))
+          .orElse(Quote.fixed(PAST_REVIEW));
+    }
     return Quote.fixed(
         review.published().filter(day -> canOpen(review)).stream()
             .flatMap(
@@ -160,6 +184,16 @@ final class LateSources {
     return Optional.of(new Quote(text, Quote.PERSONAL, from, canOpen(review)));
   }
 
+  /**
+   * An action's text is searched when it is written, and again when its case gains a name. A page
+   * repeats that only for a case in which something has matched.
+   */
+  Quote shared(Quote quote) {
+    return quote.from().filter(row -> cleared.contains(row.id())).isPresent()
+        ? Quote.fixed(quote.text())
+        : quote;
+  }
+
   void logAccess() {
     if (!quoted.isEmpty()) {
       request.accessLog().logAccesses(request.caller(), ReadKind.ACTIONS, List.copyOf(quoted));
@@ -168,11 +202,6 @@ final class LateSources {
 
   private LoadedCase load(ReviewSummary review) {
     return request.data().cases().load(row(review), request.now());
-  }
-
-  private CaseListings.Listed listed(ReviewSummary review) {
-    return listings.computeIfAbsent(
-        review.subject(), id -> Objects.requireNonNull(request.listings().of(List.of(id)).get(id)));
   }
 
   private CaseRow row(ReviewSummary review) {

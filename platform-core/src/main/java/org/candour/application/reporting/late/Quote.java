@@ -12,7 +12,7 @@ import org.candour.application.common.store.CaseRow;
  */
 record Quote(String text, String fallback, Optional<CaseRow> from, boolean readsSource) {
   static final String PERSONAL = "Not quoted, because it may identify a person";
-  static final Quote NO_REASON = fixed("No reason recorded");
+  static final Quote NONE = fixed("");
 
   /** For the words of the policy or the service, and for what has been published. */
   static Quote fixed(String text) {

@@ -1,4 +1,4 @@
-/** The one list of what is late, delayed, postponed or dropped today. */
+/** The one list of what is late or waiting today. */
 @NullMarked
 package org.candour.application.reporting.late;
 

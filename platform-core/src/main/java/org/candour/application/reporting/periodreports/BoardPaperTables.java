@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.PaperDrafter;
-import org.candour.domain.pathway.Owner;
+import org.candour.application.reporting.board.PaperLayout;
+import org.candour.application.reporting.late.Boards;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.time.ReportPeriod;
 
 /** Holds a group's board paper as tables, so that it is shown and frozen as any report is. */
-final class BoardPaperTables {
+public final class BoardPaperTables {
   private BoardPaperTables() {}
 
   static List<ReportTable> draft(
@@ -24,17 +24,14 @@ final class BoardPaperTables {
     List<ReportTable> tables = new ArrayList<>();
     Map<PaperBlock.Kind, Integer> numbers = new EnumMap<>(PaperBlock.Kind.class);
     for (PaperBlock block :
-        new PaperDrafter(draft.request, draft.today, sender(type), draft.blind)
-            .whole(ReportPeriod.yearTo(draft.today.day()))) {
+        new PaperDrafter(draft.request, draft.today, draft.blind)
+            .forPeriod(draft.period, sender(type))) {
       tables.add(
           new ReportTable(
               idPrefix(section.id(), block.kind()) + numbers.merge(block.kind(), 1, Integer::sum),
               section.id(),
-              switch (block.kind()) {
-                case TIMELINESS, REVIEWS, ACTIONS -> ReportTable.Kind.FIGURES;
-                default -> ReportTable.Kind.LIST;
-              },
-              block.heading(),
+              block.kind().isFigure() ? ReportTable.Kind.FIGURES : ReportTable.Kind.LIST,
+              block.kind() == PaperBlock.Kind.METHOD ? methodTitle(draft.period) : block.heading(),
               block.kind().columns(),
               block.lines().stream()
                   .map(line -> draft.line(line.sources(), line.cells().toArray(String[]::new)))
@@ -44,29 +41,35 @@ final class BoardPaperTables {
               ReportTable.Layout.STANDARD,
               0));
     }
-    if (!draft.request.caller().inBusinessUnit()) {
-      draft.gap(
-          section,
-          "If you send this report, work that you cannot open appears only by its reference. Ask the business unit to send it in full.");
-    }
+
     return tables;
   }
 
   /** Empty if no group sends the report, which then covers the whole partnership. */
   private static Optional<String> sender(ReviewType type) {
-    Owner owner =
-        PeriodReportTemplate.of(type)
-            .flatMap(report -> report.draftingStep(type))
-            .map(Step::owner)
-            .orElse(null);
-    if (owner instanceof Owner.ChairOf chair) {
-      return Optional.of(chair.body());
-    }
-    return owner instanceof Owner.OfBody group ? Optional.of(group.body()) : Optional.empty();
+    return PeriodReportTemplate.of(type)
+        .flatMap(report -> report.draftingStep(type))
+        .flatMap(step -> Boards.bodyOf(step.owner()).findFirst());
+  }
+
+  private static String methodTitle(ReportPeriod period) {
+    return "How we count, " + period.label();
+  }
+
+  /**
+   * Returns the heading of a report's figures. An earlier release froze those of 12 months, and
+   * named no period.
+   */
+  public static String figuresHeading(PeriodReportView report) {
+    boolean ownPeriod =
+        report.sections().stream()
+            .flatMap(section -> section.tables().stream())
+            .anyMatch(table -> table.title().equals(methodTitle(report.period())));
+    return ownPeriod ? report.period().label() : PaperLayout.LAST_12_MONTHS;
   }
 
   /** Returns the block that a table holds, if it was drafted here. */
-  static Optional<PaperBlock> block(ReportTable table) {
+  private static Optional<PaperBlock> block(ReportTable table) {
     return Stream.of(PaperBlock.Kind.values())
         .filter(kind -> table.id().startsWith(idPrefix(table.section(), kind)))
         .findFirst()
@@ -76,16 +79,33 @@ final class BoardPaperTables {
                     kind,
                     table.headline(),
                     table.lines().stream()
-                        .map(line -> new PaperBlock.Line(line.cells(), line.sources()))
+                        .map(
+                            line ->
+                                new PaperBlock.Line(
+                                    line.cells(),
+                                    line.sources(),
+                                    line.sources().stream()
+                                        .findFirst()
+                                        .map(row -> row.review().path())
+                                        .orElse("")))
                         .toList(),
                     table.note()));
   }
 
-  static boolean holdsBlock(ReportTable table) {
+  /** Returns the paper that some tables hold, if any. */
+  public static Optional<PaperLayout> paperIn(Stream<ReportTable> tables) {
+    List<PaperBlock> blocks = tables.flatMap(table -> block(table).stream()).toList();
+    return blocks.isEmpty() ? Optional.empty() : Optional.of(new PaperLayout(blocks));
+  }
+
+  public static boolean holdsBlock(ReportTable table) {
     return block(table).isPresent();
   }
 
   private static String idPrefix(String section, PaperBlock.Kind kind) {
-    return section + "--board-paper-" + kind.name().toLowerCase(Locale.ROOT) + "-";
+    return section
+        + "--board-paper-"
+        + kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
+        + "-";
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.PaperLayout;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.document.write.pdf.GeneratedPaper;
@@ -23,15 +22,13 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
   /** Lays out a view whose tables are in the form that may be released. */
   static GeneratedPaper of(PeriodReportView report, Letterhead letterhead, boolean draft) {
     PeriodReportPaper paper = new PeriodReportPaper(report, letterhead, draft);
-    List<PaperBlock> blocks =
-        report.sections().stream()
-            .flatMap(section -> section.tables().stream())
-            .flatMap(table -> BoardPaperTables.block(table).stream())
-            .toList();
-    return blocks.isEmpty() ? paper.build() : paper.boardPaper(blocks);
+    return BoardPaperTables.paperIn(
+            report.sections().stream().flatMap(section -> section.tables().stream()))
+        .map(paper::boardPaper)
+        .orElseGet(paper::build);
   }
 
-  private GeneratedPaper boardPaper(List<PaperBlock> blocks) {
+  private GeneratedPaper boardPaper(PaperLayout layout) {
     List<Passage> written = new ArrayList<>();
     for (PeriodReportView.Section section : report.sections()) {
       written.addAll(
@@ -44,7 +41,7 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
     }
     return SectionedDocument.paper(
             report.title(),
-            new PaperLayout(blocks).passages(PaperLayout.LAST_12_MONTHS, written),
+            layout.passages(BoardPaperTables.figuresHeading(report), written),
             SectionedDocument.SENSITIVE,
             report.title().replace(",", ""),
             draft,

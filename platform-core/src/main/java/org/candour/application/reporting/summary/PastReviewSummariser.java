@@ -15,6 +15,7 @@ import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ImportedDeadline;
+import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.RecommendationSummary;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -66,7 +67,7 @@ public record PastReviewSummariser(PartnershipData data) {
   }
 
   /** Returns the time limits that are running for an imported review. */
-  public List<ImportedDeadline.Due> deadlines(ReviewSummary review) {
+  public List<OwedTask> deadlines(ReviewSummary review) {
     return review.isRunning() && review.received().getYear() >= FIRST_YEAR_MEASURED
         ? type(review.type())
             .map(type -> new ImportedDeadline(type, review, data.calendar()).running())

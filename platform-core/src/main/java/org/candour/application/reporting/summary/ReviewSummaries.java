@@ -26,7 +26,10 @@ public final class ReviewSummaries {
     WITHOUT_TEXT,
     /** It is in their totals, but they may not see it alone. */
     COUNTED,
-    /** They have a conflict of interest in its case, so it is in their totals and nothing else. */
+    /**
+     * They have a conflict of interest or a blind step in its case, so it is in their totals and
+     * nothing else.
+     */
     CONFLICT
   }
 

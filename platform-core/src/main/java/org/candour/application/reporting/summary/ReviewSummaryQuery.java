@@ -1,22 +1,22 @@
 package org.candour.application.reporting.summary;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
-import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -37,12 +37,13 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the summaries as they are today. */
   public ReviewSummaries read() {
-    return read(cases(LocalDate.ofYearDay(1, 1)), history().withoutText(request.partnership()));
+    return read(
+        projector().since(LocalDate.ofYearDay(1, 1)), history().withoutText(request.partnership()));
   }
 
   /** Leaves out the reviews that no figure counts from this day on, which is faster. */
   public ReviewSummaries readSince(LocalDate first) {
-    return read(cases(first), history().activeSince(request.partnership(), first));
+    return read(projector().since(first), history().activeSince(request.partnership(), first));
   }
 
   /**
@@ -51,20 +52,20 @@ public record ReviewSummaryQuery(RequestContext request) {
    */
   public boolean isAuditingBlind() {
     return request.caller().scrutinises()
-        && request
-            .listings()
-            .of(request.tx().parties().casesExcluding(request.partnership(), request.person()))
-            .values()
-            .stream()
+        && request.listings().of(conflicts()).values().stream()
             .anyMatch(listed -> listed.access().auditingBlind().contains(request.person().value()));
   }
 
   /** Returns enough to count the actions that are overdue today, however many cases there are. */
   public ReviewSummaries readToCountOverdueActions() {
     LocalDate today = LondonTime.dayOf(request.now());
-    return toCount(
-        current(repository().withActionsDueBefore(request.partnership(), today), summary -> true),
-        history().withOpenActions(request.partnership(), Optional.of(today)));
+    return projector()
+        .toCount(
+            projector()
+                .current(
+                    repository().withActionsDueBefore(request.partnership(), today),
+                    summary -> true),
+            history().withOpenActions(request.partnership(), Optional.of(today)));
   }
 
   /**
@@ -72,110 +73,94 @@ public record ReviewSummaryQuery(RequestContext request) {
    * it before reading their tally, which it brings up to date.
    */
   public ReviewSummaries readToCountUnsettled(LocalDate since) {
-    Map<String, CaseSummary> cases =
-        current(
-            repository().unsettled(request.partnership()),
-            summary -> !summary.hasExpired(request.now()));
-    cases.values().removeIf(CaseSummary::isSettled);
-    return toCount(cases, history().activeWithoutItems(request.partnership(), since));
+    return projector()
+        .toCount(
+            projector().unsettled(), history().activeWithoutItems(request.partnership(), since));
+  }
+
+  /** Returns the cases in which anything is outstanding, without imported history. */
+  public ReviewSummaries readUnsettled() {
+    return read(projector().unsettled(), List.of());
+  }
+
+  /** Returns the ids of the cases that are closed to the caller. */
+  public Set<String> conflicts() {
+    return Set.copyOf(
+        request.tx().parties().casesExcluding(request.partnership(), request.person()));
   }
 
   /**
    * Reads what may be late today, however much closed history there is.
    *
-   * @param excluded the ids of the cases to leave out
+   * @param droppedSince the first day from which dropped actions are wanted; empty for none
    */
-  public UnfinishedWork readUnfinished(Set<String> excluded, boolean withHistory) {
-    List<SummaryRepository.CaseAndSummary> found =
-        repository().possiblyLate(request.partnership(), request.now()).stream()
-            .filter(each -> !excluded.contains(each.inCase().id()))
-            .toList();
-    Map<String, CaseSummary> cases = current(found, summary -> !summary.hasExpired(request.now()));
+  public UnfinishedWork readUnfinished(
+      Set<String> conflicts, boolean withHistory, Optional<LocalDate> droppedSince) {
+    Map<String, SummaryRepository.CaseAndSummary> found = new TreeMap<>();
+    Stream.concat(
+            repository().possiblyLate(request.partnership(), request.now()).stream(),
+            droppedSince.stream()
+                .flatMap(day -> repository().droppingSince(request.partnership(), day).stream()))
+        .forEach(each -> found.put(each.inCase().id(), each));
+    Map<String, CaseSummary> cases =
+        projector()
+            .current(List.copyOf(found.values()), summary -> !summary.hasExpired(request.now()));
+    Set<String> hidden = hidden(cases, conflicts);
     List<PastReview> imported =
         withHistory
-            ? history().withLateActions(request.partnership(), LondonTime.dayOf(request.now()))
+            ? history()
+                .withLateActions(
+                    request.partnership(),
+                    LondonTime.dayOf(request.now()),
+                    droppedSince.isPresent())
             : List.of();
     PastReviewSummariser past = new PastReviewSummariser(request.data());
     return new UnfinishedWork(
-        found.stream()
+        found.values().stream()
             .map(SummaryRepository.CaseAndSummary::inCase)
+            .filter(row -> !hidden.contains(row.id()))
             .collect(
                 Collectors.toMap(row -> row, row -> Objects.requireNonNull(cases.get(row.id())))),
         imported.stream()
             .filter(
-                review ->
-                    review.continuedIn().filter(live -> excluded.contains(live.id())).isEmpty())
+                review -> review.continuedIn().filter(live -> hidden.contains(live.id())).isEmpty())
             .map(
                 review ->
                     review.withItems(
                         review.items().stream().filter(item -> item.tracked().isEmpty()).toList()))
             .map(past::summarise)
             .toList(),
-        () -> access(cases, imported, excluded));
+        () -> access(cases, imported, hidden));
   }
 
-  /** Returns the cases' summaries by id, after rebuilding those that are missing or of no use. */
-  private Map<String, CaseSummary> current(
-      List<SummaryRepository.CaseAndSummary> found, Predicate<CaseSummary> usable) {
-    Map<String, CaseSummary> cases = new HashMap<>();
-    List<CaseRow> outdated = new ArrayList<>();
-    for (SummaryRepository.CaseAndSummary each : found) {
-      each.summary()
-          .filter(usable)
-          .ifPresentOrElse(
-              summary -> cases.put(each.inCase().id(), summary), () -> outdated.add(each.inCase()));
-    }
-    cases.putAll(projector().rebuild(outdated));
-    return cases;
+  /** The stage of a review could give away a step that is hidden until the reader takes theirs. */
+  private Set<String> hidden(Map<String, CaseSummary> cases, Set<String> conflicts) {
+    Set<String> hidden = new HashSet<>(conflicts);
+    cases.forEach(
+        (id, summary) -> {
+          if (summary.blind() && !request.caller().inBusinessUnit() && hasHiddenStep(id)) {
+            hidden.add(id);
+          }
+        });
+    return hidden;
   }
 
-  private ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
-    return new ReviewSummaries(
-        LondonTime.dayOf(request.now()),
-        rows(cases, imported),
-        row -> ReviewSummaries.Access.COUNTED);
+  private boolean hasHiddenStep(String caseId) {
+    LoadedCase loaded = request.data().cases().load(caseId, request.now());
+    return !Engine.visibleTo(loaded.caseFile(), loaded.assessment(), request.person())
+        .hiddenSteps()
+        .isEmpty();
   }
 
   private ReviewSummaries read(Map<String, CaseSummary> cases, List<PastReview> imported) {
     return new ReviewSummaries(
         LondonTime.dayOf(request.now()),
-        rows(cases, imported),
-        access(
-            cases,
-            imported,
-            Set.copyOf(
-                request.tx().parties().casesExcluding(request.partnership(), request.person()))));
+        projector().rows(cases, imported),
+        access(cases, imported, hidden(cases, conflicts())));
   }
 
-  private Map<String, CaseSummary> cases(LocalDate since) {
-    Map<String, CaseSummary> cases =
-        new HashMap<>(repository().current(request.partnership(), since));
-    List<String> expired =
-        cases.entrySet().stream()
-            .filter(each -> each.getValue().hasExpired(request.now()))
-            .map(Map.Entry::getKey)
-            .toList();
-    if (!expired.isEmpty()) {
-      cases.putAll(projector().rebuild(request.tx().cases().byIds(request.partnership(), expired)));
-    }
-    cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
-    return cases;
-  }
-
-  private SummaryProjector projector() {
+  public SummaryProjector projector() {
     return new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now());
-  }
-
-  private List<ReviewSummary> rows(Map<String, CaseSummary> cases, List<PastReview> imported) {
-    List<ReviewSummary> rows = new ArrayList<>();
-    cases.values().forEach(summary -> rows.addAll(summary.reviews()));
-    PastReviewSummariser past = new PastReviewSummariser(request.data());
-    TrackedActions tracked = new TrackedActions(rows);
-    List<ReviewSummary> pastRows =
-        imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
-    rows.replaceAll(tracked::remainder);
-    rows.addAll(pastRows);
-    return rows;
   }
 
   private Function<ReviewSummary, ReviewSummaries.Access> access(
@@ -196,7 +181,7 @@ public record ReviewSummaryQuery(RequestContext request) {
                 .filter(
                     key ->
                         Optional.ofNullable(cases.get(key.caseId()))
-                            .filter(summary -> hasDeclared(summary) && !isBlinded(summary, key))
+                            .filter(this::hasDeclared)
                             .isPresent())
                 .collect(Collectors.toSet());
     boolean seesHistory = !scope.everyCase() && overseesReviews();
@@ -245,18 +230,6 @@ public record ReviewSummaryQuery(RequestContext request) {
             .declared()
             .getOrDefault(request.person().value(), Set.of())
             .containsAll(request.caller().framework().access().declarations().keySet());
-  }
-
-  private boolean isBlinded(CaseSummary summary, SummaryRepository.ReviewKey key) {
-    if (!summary.blind()) {
-      return false;
-    }
-    LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
-    return Engine.visibleTo(
-            loaded.caseFile(), loaded.assessment(), loaded.assessment(), request.person())
-        .hiddenSteps()
-        .stream()
-        .anyMatch(step -> step.review().equals(key.review()));
   }
 
   private HistoryRepository history() {

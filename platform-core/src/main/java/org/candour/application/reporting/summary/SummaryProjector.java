@@ -1,22 +1,30 @@
 package org.candour.application.reporting.summary;
 
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.ReviewSummary;
 
 /**
- * Rebuilds the stored summaries of cases that have changed.
+ * Reads the stored summaries without checking access, and rebuilds those of cases that have
+ * changed.
  *
  * <p>A summary is rebuilt when it is next read, and by an hourly job. It is also rebuilt on reading
  * once a deadline has passed, because a repeat can be missed without any entry.
@@ -26,11 +34,78 @@ public record SummaryProjector(
 
   /** Rebuilds up to {@code maximum} summaries after this case id, and returns them by case id. */
   public Map<String, CaseSummary> rebuild(String afterId, int maximum) {
-    return rebuild(tx.repository(SummaryRepository.class).outdated(partnership, afterId, maximum));
+    return rebuild(repository().outdated(partnership, afterId, maximum));
   }
 
-  Map<String, CaseSummary> rebuild(List<CaseRow> rows) {
-    SummaryRepository repository = tx.repository(SummaryRepository.class);
+  /** Returns what the figures count from a day on, for no reader. */
+  public ReviewSummaries countedSince(LocalDate first) {
+    return toCount(
+        since(first), tx.repository(HistoryRepository.class).activeSince(partnership, first));
+  }
+
+  /** Returns the cases in which anything is outstanding, for no reader. */
+  public ReviewSummaries countedUnsettled() {
+    return toCount(unsettled(), List.of());
+  }
+
+  Map<String, CaseSummary> unsettled() {
+    Map<String, CaseSummary> cases =
+        current(repository().unsettled(partnership), summary -> !summary.hasExpired(now));
+    cases.values().removeIf(CaseSummary::isSettled);
+    return cases;
+  }
+
+  Map<String, CaseSummary> since(LocalDate first) {
+    Map<String, CaseSummary> cases = new HashMap<>(repository().current(partnership, first));
+    List<String> expired =
+        cases.entrySet().stream()
+            .filter(each -> each.getValue().hasExpired(now))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!expired.isEmpty()) {
+      cases.putAll(rebuild(tx.cases().byIds(partnership, expired)));
+    }
+    cases.putAll(rebuild("", Integer.MAX_VALUE));
+    return cases;
+  }
+
+  /** Returns the cases' summaries by id, after rebuilding those that are missing or of no use. */
+  Map<String, CaseSummary> current(
+      List<SummaryRepository.CaseAndSummary> found, Predicate<CaseSummary> usable) {
+    Map<String, CaseSummary> cases = new HashMap<>();
+    List<CaseRow> outdated = new ArrayList<>();
+    for (SummaryRepository.CaseAndSummary each : found) {
+      each.summary()
+          .filter(usable)
+          .ifPresentOrElse(
+              summary -> cases.put(each.inCase().id(), summary), () -> outdated.add(each.inCase()));
+    }
+    cases.putAll(rebuild(outdated));
+    return cases;
+  }
+
+  ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
+    return new ReviewSummaries(
+        LondonTime.dayOf(now), rows(cases, imported), row -> ReviewSummaries.Access.COUNTED);
+  }
+
+  List<ReviewSummary> rows(Map<String, CaseSummary> cases, List<PastReview> imported) {
+    List<ReviewSummary> rows = new ArrayList<>();
+    cases.values().forEach(summary -> rows.addAll(summary.reviews()));
+    PastReviewSummariser past = new PastReviewSummariser(data);
+    TrackedActions tracked = new TrackedActions(rows);
+    List<ReviewSummary> pastRows =
+        imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
+    rows.replaceAll(tracked::remainder);
+    rows.addAll(pastRows);
+    return rows;
+  }
+
+  private SummaryRepository repository() {
+    return tx.repository(SummaryRepository.class);
+  }
+
+  private Map<String, CaseSummary> rebuild(List<CaseRow> rows) {
     List<StoredCase> cases = data.cases().inBatches(rows);
     Map<String, CaseSummary> rebuilt = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
@@ -42,7 +117,7 @@ public record SummaryProjector(
               .reduce(now, (a, b) -> b.isAfter(a) ? b : a);
       CaseSummary summary =
           new CaseSummariser(caseFile, Engine.assess(caseFile, at, at)).summarise(rows.get(i).id());
-      repository.put(partnership, rows.get(i), summary);
+      repository().put(partnership, rows.get(i), summary);
       rebuilt.put(rows.get(i).id(), summary);
     }
     return rebuilt;

@@ -1,13 +1,13 @@
 package org.candour.application.reviews.actions;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.projection.ActionProjector;
-import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
@@ -23,10 +23,8 @@ import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.actions.CaseActions;
 import org.candour.engine.assessment.ActionPlan;
-import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 
@@ -83,32 +81,11 @@ public record ActionAccessPolicy(RequestContext request) {
         : Optional.empty();
   }
 
-  /**
-   * Returns the visible actions of a case, without assessing it if its listing shows them all. They
-   * are for a paper, so nothing restricted is in them.
-   */
-  public List<ActionStatus> actionsIn(CaseListings.Listed listed) {
-    CaseFile caseFile = request.data().cases().file(listed.row());
-    List<ActionStatus> all =
-        CaseActions.in(
-                caseFile.withJournal(RestrictedContent.shareable(caseFile.journal())),
-                request.now())
-            .plan()
-            .actions();
-    Set<String> agencies = representedAgencies(authority());
-    boolean seesAll =
-        request.listings().opens(listed)
-            && !request.listings().awaitsDeclaration(listed)
-            && !listed.access().blind()
-            && all.stream()
-                .allMatch(
-                    action ->
-                        listed
-                            .access()
-                            .showsPlan(request.accessProfile(), agencies, action.review()));
-    return seesAll
-        ? all
-        : visibleIn(listed.row()).map(seen -> seen.plan().actions()).orElse(List.of());
+  /** Reads some of the actions that {@link #list} finds, by case id, with nothing restricted. */
+  public Map<String, VisibleActions> read(ActionFilter filter, Predicate<ActionRow> wanted) {
+    ListedActions listed = listed();
+    return listed.read(
+        listed.matching(filter).stream().filter(item -> wanted.test(item.row())).toList());
   }
 
   private Set<String> representedAgencies(Authority authority) {

@@ -64,29 +64,45 @@ public sealed interface Passage {
     }
   }
 
-  /** Work under shaded headings, in four columns: what it is, its owner, a date and its status. */
-  record StatusTable(String name, List<String> heads, List<Group> groups) implements Passage {
-    static final List<Integer> PERCENT_WIDTHS = List.of(30, 18, 14, 38);
+  /**
+   * Late work in groups. The first head is for the groups' headings, and the others for their rows.
+   */
+  record StatusTable(List<String> heads, List<Group> groups) implements Passage {
+    static final List<Integer> PERCENT_WIDTHS = List.of(26, 34, 23, 17);
 
     public StatusTable {
       heads = List.copyOf(heads);
       groups = List.copyOf(groups);
     }
 
-    public record Group(String heading, List<Row> rows) {}
+    public String name() {
+      return heads.get(0);
+    }
 
-    /** One piece of work, whose status is red if it is {@code urgent}. */
-    public record Row(
-        String title,
-        String source,
-        String owner,
-        String date,
-        String status,
-        String reason,
-        boolean urgent) {
+    /** A name, with a reference beside it and a note below it. Only a web page follows its path. */
+    public record Label(String text, String source, String note, String path) {
+      public static Label of(String text) {
+        return new Label(text, "", "", "");
+      }
+
+      public String plain() {
+        return ((text + " " + source).strip() + "\n" + note).strip();
+      }
+    }
+
+    public record Group(Label heading, List<Row> rows) {
+      /** Returns the text of a row. Only the first has the heading. */
+      public List<String> cells(int row) {
+        return Stream.concat(
+                Stream.of(row == 0 ? heading.plain() : ""), rows.get(row).cells().stream())
+            .toList();
+      }
+    }
+
+    /** One task or action, with its owner or status. Its date is red if it is {@code urgent}. */
+    public record Row(Label what, String detail, String date, String dateNote, boolean urgent) {
       public List<String> cells() {
-        return List.of(
-            (title + "\n" + source).strip(), owner, date, (status + "\n" + reason).strip());
+        return List.of(what.plain(), detail, (date + "\n" + dateNote).strip());
       }
     }
   }

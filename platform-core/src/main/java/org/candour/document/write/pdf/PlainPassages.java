@@ -42,10 +42,10 @@ public final class PlainPassages {
           .flatMap(
               group ->
                   Stream.of(
-                      new Passage.Subheading(group.heading()),
+                      new Passage.Subheading(group.heading().plain()),
                       new Passage.Table(
-                          group.heading(),
-                          table.heads(),
+                          group.heading().text(),
+                          table.heads().subList(1, table.heads().size()),
                           group.rows().stream().map(Passage.StatusTable.Row::cells).toList())));
     }
     if (passage instanceof Passage.KeyFigures key) {

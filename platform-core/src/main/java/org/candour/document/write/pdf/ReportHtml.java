@@ -221,25 +221,36 @@ final class ReportHtml {
     }
     out.append("</tr></thead><tbody>");
     for (Passage.StatusTable.Group group : table.groups()) {
-      out.append("<tr class=\"group\">");
-      element("th", " scope=\"row\" colspan=\"4\"", group.heading());
-      out.append("</tr>");
-      group.rows().forEach(this::statusRow);
+      for (int i = 0; i < group.rows().size(); i++) {
+        statusRow(group, i);
+      }
     }
     out.append("</tbody></table>");
   }
 
-  private void statusRow(Passage.StatusTable.Row row) {
-    out.append("<tr").append(TextFlow.breaking(row.cells())).append("><th scope=\"row\">");
-    text("p", "", row.title());
-    text("p", " class=\"source\"", row.source());
-    out.append("</th>");
-    element("td", "", row.owner());
-    element("td", "", row.date());
+  private void statusRow(Passage.StatusTable.Group group, int index) {
+    Passage.StatusTable.Row row = group.rows().get(index);
+    out.append("<tr").append(TextFlow.breaking(group.cells(index))).append('>');
+    if (index == 0) {
+      statusLabel(" class=\"group\"", group.heading());
+    } else {
+      out.append("<td class=\"continued\"></td>");
+    }
+    statusLabel("", row.what());
+    element("td", "", row.detail());
     out.append("<td>");
-    text("p", row.urgent() ? " class=\"urgent\"" : " class=\"changed\"", row.status());
-    text("p", "", row.reason());
+    text("p", row.urgent() ? " class=\"urgent\"" : " class=\"changed\"", row.date());
+    text("p", " class=\"source\"", row.dateNote());
     out.append("</td></tr>");
+  }
+
+  private void statusLabel(String attributes, Passage.StatusTable.Label label) {
+    out.append("<th scope=\"row\"").append(attributes).append("><p>");
+    text("span", "", label.text());
+    text("span", " class=\"source\"", " " + label.source());
+    out.append("</p>");
+    text("p", " class=\"source\"", label.note());
+    out.append("</th>");
   }
 
   private void panelTitle(Passage.Panel panel, String heading) {

@@ -57,14 +57,17 @@ class NameRedactorTest {
             new Passage.ClosingNote(new Passage.RunIn("Reed", " Reed")),
             new Passage.Numbered(List.of(new Passage.RunIn("Reed", " Reed"))),
             new Passage.StatusTable(
-                "Reed",
                 List.of("Reed", "Reed", "Reed", "Reed"),
                 List.of(
                     new Passage.StatusTable.Group(
-                        "Reed",
+                        new Passage.StatusTable.Label("Reed", "Reed", "Reed", ""),
                         List.of(
                             new Passage.StatusTable.Row(
-                                "Reed", "Reed", "Reed", "Reed", "Reed", "Reed", true))))),
+                                new Passage.StatusTable.Label("Reed", "Reed", "Reed", ""),
+                                "Reed",
+                                "Reed",
+                                "Reed",
+                                true))))),
             new Passage.Subheading("Reed"),
             new Passage.Items(
                 List.of(

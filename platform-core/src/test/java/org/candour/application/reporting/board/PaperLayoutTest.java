@@ -7,13 +7,15 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PdfPrinter;
@@ -29,30 +31,94 @@ class PaperLayoutTest {
   private static final LocalDate DAY = LocalDate.of(2027, 4, 1);
 
   private static List<Passage> passages(int items) {
-    LateList late =
-        new LateList(
-            DAY,
-            Optional.empty(),
-            IntStream.rangeClosed(1, items).mapToObj(PaperLayoutTest::restricted).toList());
-    return new PaperLayout(PaperDrafter.lateBlocks(late, item -> List.of()))
+    return layout(
+            IntStream.rangeClosed(1, items)
+                .mapToObj(
+                    number ->
+                        item(LateItem.Kind.REVIEW, "AL-" + number, task("Decide", number, false)))
+                .toList())
         .passages(PaperLayout.LAST_12_MONTHS, List.of());
   }
 
-  private static LateItem restricted(int number) {
-    String reference = "AL-" + number;
+  private static PaperLayout layout(List<LateItem> items) {
+    return new PaperLayout(
+        new LateBlocks(new LateList(DAY, Optional.empty(), items), item -> List.of()).all());
+  }
+
+  private static List<String> rows(PaperLayout layout) {
+    return layout.late().stream()
+        .flatMap(table -> table.groups().stream())
+        .flatMap(group -> group.rows().stream())
+        .map(row -> String.join(" ", row.cells()).strip())
+        .toList();
+  }
+
+  private static LateItem item(LateItem.Kind kind, String reference, LateTask... tasks) {
     return new LateItem(
-        LateItem.Kind.REVIEW,
-        "review-1",
-        "",
+        kind,
+        "1",
+        "Review",
         reference,
         reference,
+        Standing.OVERDUE,
+        List.of(tasks),
         "",
-        Set.of(),
-        Optional.of(DueDates.of(DAY.minusDays(number))),
-        LateItem.Standing.OVERDUE,
-        "Overdue",
         "",
         Optional.empty());
+  }
+
+  private static LateTask task(String name, int daysLate, boolean ofReview) {
+    Optional<LocalDate> due = Optional.of(DAY.minusDays(daysLate));
+    return new LateTask(
+        name, "Police", due, due.map(DueDates::of), false, Standing.OVERDUE, "Overdue", ofReview);
+  }
+
+  @Test
+  void names_the_two_oldest_tasks_and_the_reviews_own_limit() {
+    LateItem review =
+        item(
+            LateItem.Kind.REVIEW,
+            "AL-1",
+            task("Notify", 9, false),
+            task("Ask", 8, false),
+            task("Book", 7, false),
+            task("Send", 6, true),
+            task("Tell", 5, false));
+
+    assertThat(rows(layout(List.of(review))))
+        .containsExactly(
+            "Notify Police 23 Mar 2027",
+            "Ask Police 24 Mar 2027",
+            "Send Police 26 Mar 2027",
+            "2 more tasks");
+  }
+
+  @Test
+  void gives_actions_that_the_reader_cannot_open_one_line_with_the_oldest_date() {
+    List<LateItem> actions =
+        Stream.of(3, 9)
+            .map(
+                days ->
+                    item(LateItem.Kind.ACTION, "Past review", task("past reviews", days, false)))
+            .toList();
+
+    assertThat(rows(layout(actions)))
+        .containsExactly("2 actions from past reviews Overdue 23 Mar 2027");
+  }
+
+  @Test
+  void prints_every_cell_that_an_earlier_release_froze() {
+    List<String> cells =
+        List.of("Rapid", "AL-1", "Panel", "1 Mar 2026", "Delayed", "A trial.", "No");
+    PaperBlock frozen =
+        new PaperBlock(
+            PaperBlock.Kind.LATE,
+            "Reviews",
+            List.of(new PaperBlock.Line(cells, List.of(), "")),
+            "");
+
+    assertThat(new PaperLayout(List.of(frozen)).passages("", List.of()).toString())
+        .contains(cells.subList(0, 6));
   }
 
   @Test
@@ -77,7 +143,7 @@ class PaperLayoutTest {
     try (PDDocument pdf = Loader.loadPDF(file.toByteArray())) {
       String text = new PDFTextStripper().getText(pdf);
       assertThat(text)
-          .containsSubsequence("200 reviews are overdue.", "AL-200 ", "AL-1 31 Mar 2027 Overdue");
+          .containsSubsequence("200 reviews are overdue.", "AL-200", "Decide Police 31 Mar 2027");
       assertThat(text.lines().filter(line -> line.contains("First due")))
           .hasSize(pdf.getNumberOfPages());
     }

@@ -143,7 +143,7 @@ class ReviewSummaryQueryTest {
     assertThat(tally.get()).isEqualTo(new SummaryRepository.Timeliness(1, 0));
 
     CaseSummary withoutReviews =
-        new CaseSummary(List.of(), Map.of(), false, Optional.empty(), List.of());
+        new CaseSummary(List.of(), Map.of(), false, false, Optional.empty(), List.of());
     db.run(
         tx ->
             tx.repository(SummaryRepository.class)

@@ -9,7 +9,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.web.common.AbstractController;
@@ -20,7 +19,7 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the partnership overview and the review log behind it. */
+/** Shows the board paper, and the review log, which has a single year's figures. */
 @Path("p/{partnership}/overview")
 @Controller
 @RequestScoped
@@ -30,13 +29,17 @@ public class BoardOverviewController extends AbstractController {
 
   @GET
   public Response overview(@QueryParam("year") @Nullable String year) {
-    BoardOverview overview =
-        boardOverviewService
-            .view(user(), Optional.ofNullable(year))
-            .orElseThrow(NotFoundException::new);
+    if (year != null) {
+      ReviewLog log =
+          boardOverviewService.log(user(), Optional.of(year)).orElseThrow(NotFoundException::new);
+      return PageResponses.redirectTo(
+          Urls.of("p", partnership, "overview", "reviews") + "?year=" + log.year().id());
+    }
+    BoardOverviewService.Position overview =
+        boardOverviewService.today(user()).orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "board/overview.vm",
-        Page.of(overview.caller(), MenuSection.OVERVIEW, "Partnership overview"),
+        Page.of(overview.caller(), MenuSection.OVERVIEW, "Overview"),
         BoardOverviewPage.of(overview));
   }
 
@@ -47,7 +50,7 @@ public class BoardOverviewController extends AbstractController {
         boardOverviewService
             .log(user(), Optional.ofNullable(year))
             .orElseThrow(NotFoundException::new);
-    String overview = Urls.of("p", partnership, "overview") + "?year=" + log.year().id();
+    String overview = Urls.of("p", partnership, "overview");
     return PageResponses.show(
         "board/log.vm",
         Page.of(log.caller(), MenuSection.OVERVIEW, "Review log")

@@ -1,93 +1,113 @@
 package org.candour.web.reporting.board;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import org.candour.application.reporting.board.BoardOverview;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.figures.Total;
-import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Link;
-import org.candour.web.common.Urls;
-import org.candour.web.common.charts.ChartCard;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.reporting.board.BoardOverviewService;
+import org.candour.application.reporting.board.PaperBlock;
+import org.candour.application.reporting.board.PaperLayout;
+import org.candour.domain.rule.Sentence;
 
 /**
- * View model of the partnership overview.
+ * View model of the board paper on screen.
  *
- * @param query selects the same year in a download
- * @param paperQuery the same for the board paper, which covers the last 12 months in place of this
- *     year
- * @param importHref where past reviews are imported, if there are none and the user can do so
+ * @param period the heading of its figures
  */
 public record BoardOverviewPage(
-    String base,
-    String query,
-    String paperQuery,
-    boolean takesChairText,
+    String day,
     LateTable late,
-    String heading,
-    List<BoardOverview.Item> waiting,
-    int moreWaiting,
-    List<Link> years,
-    List<ChartCard> charts,
-    List<Total> totals,
-    List<BoardOverview.Item> changes,
-    String asAt,
-    String coverage,
-    String importHref) {
+    List<PaperBlock> decisions,
+    String period,
+    List<Card> cards,
+    List<PaperBlock> method) {
 
-  public static BoardOverviewPage of(BoardOverview overview) {
-    String base = Urls.of("p", overview.caller().user().partnership().value());
-    String query = "?year=" + overview.year().id();
-    List<Link> actionLinks = new ArrayList<>();
-    if (overview.openActions()) {
-      actionLinks.add(Link.to("See the actions", base + "/actions"));
-    }
-    if (overview.openImportedActions()) {
-      actionLinks.add(Link.to("See the open imported actions", base + "/history?actions=open"));
-    }
+  /** One figure, with bars or with lines of text. */
+  public record Card(String heading, List<Meter> meters, List<Count> counts, String note) {}
+
+  /** A bar whose length, and the part of it that is filled, are percentages of the card's width. */
+  public record Meter(String label, String text, int length, int filled, boolean late) {}
+
+  public record Count(String label, String text) {}
+
+  public static BoardOverviewPage of(BoardOverviewService.Position position) {
+    return of(position, PaperLayout.LAST_12_MONTHS);
+  }
+
+  public static BoardOverviewPage of(BoardOverviewService.Position position, String period) {
+    PaperLayout paper = position.paper();
     return new BoardOverviewPage(
-        base,
-        query,
-        overview.year().contains(overview.today()) ? "" : query,
-        overview.takesChairText(),
-        LateTable.of(overview.caller(), overview.late()),
-        "Waiting for a decision"
-            + overview
-                .meeting()
-                .map(
-                    meeting ->
-                        " (next meeting: "
-                            + meeting.body()
-                            + ", "
-                            + LondonTime.format(meeting.day())
-                            + ")")
-                .orElse(""),
-        overview.waiting(),
-        overview.moreWaiting(),
-        overview.years().stream()
-            .map(
-                year ->
-                    new Link(
-                        year.label(),
-                        base + "/overview?year=" + year.id(),
-                        year.equals(overview.year())))
-            .toList(),
-        List.of(
-            ChartCard.of(overview.topics().liveReviews()),
-            ChartCard.of(overview.topics().actions(), actionLinks.toArray(Link[]::new)),
-            ChartCard.of(overview.topics().themes()),
-            ChartCard.of(
-                overview.topics().timeliness(),
-                Link.to("See the review log", base + "/overview/reviews" + query))),
-        overview.totals().stream()
-            .filter(total -> Measure.FOR_THE_BOARD.contains(total.measure()))
-            .sorted(
-                Comparator.comparingInt(total -> Measure.FOR_THE_BOARD.indexOf(total.measure())))
-            .toList(),
-        overview.changes(),
-        LondonTime.format(overview.asAt()),
-        overview.coverage(),
-        overview.sparse() && overview.caller().canManageHistory() ? base + "/history" : "");
+        Sentence.day(position.day()),
+        LateTable.of(position.caller(), paper),
+        paper.ofKind(PaperBlock.Kind.DECISIONS).toList(),
+        period,
+        paper.figures().stream().map(BoardOverviewPage::card).toList(),
+        paper.ofKind(PaperBlock.Kind.METHOD).toList());
+  }
+
+  private static Card card(PaperBlock block) {
+    return switch (block.kind()) {
+      case TIMELINESS ->
+          new Card(block.heading(), timeliness(block.rows()), List.of(), block.note());
+      case COMPLETED -> new Card(block.heading(), completed(block.rows()), List.of(), block.note());
+      default -> new Card(block.heading(), List.of(), counts(block), block.note());
+    };
+  }
+
+  /** Every line after the first is a way of being late. */
+  private static List<Meter> timeliness(List<List<String>> rows) {
+    int total = rows.stream().mapToInt(cells -> number(cells, 1)).sum();
+    return rows.stream()
+        .filter(cells -> number(cells, 1) > 0)
+        .map(
+            cells ->
+                new Meter(
+                    cells.get(0),
+                    cells.get(1),
+                    0,
+                    percent(number(cells, 1), total),
+                    rows.indexOf(cells) > 0))
+        .toList();
+  }
+
+  private static List<Meter> completed(List<List<String>> rows) {
+    int most = rows.stream().mapToInt(cells -> number(cells, 2)).max().orElseThrow();
+    return rows.stream()
+        .map(
+            cells ->
+                new Meter(
+                    cells.get(0),
+                    cells.get(1) + " of " + cells.get(2),
+                    percent(number(cells, 2), most),
+                    percent(number(cells, 1), most),
+                    false))
+        .toList();
+  }
+
+  /** Leaves out the last line, because the heading gives that total. */
+  private static List<Count> counts(PaperBlock block) {
+    List<String> columns = block.kind().columns();
+    return block.rows().stream()
+        .limit(Math.max(0, block.lines().size() - 1))
+        .map(
+            cells ->
+                new Count(
+                    cells.get(0),
+                    IntStream.range(1, cells.size())
+                        .filter(column -> number(cells, column) > 0)
+                        .mapToObj(
+                            column ->
+                                cells.get(column)
+                                    + " "
+                                    + Sentence.uncapitalise(columns.get(column)))
+                        .collect(Collectors.joining(", "))))
+        .toList();
+  }
+
+  private static int number(List<String> cells, int column) {
+    return Integer.parseInt(cells.get(column));
+  }
+
+  private static int percent(int part, int whole) {
+    return (int) Math.ceil(100.0 * part / whole);
   }
 }

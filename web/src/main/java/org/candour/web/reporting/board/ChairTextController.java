@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -20,13 +21,19 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 
-/** Asks for the chair's text. The form goes to {@link ChairTextDownload}. */
+/**
+ * Asks for the paper's format and any text from the chair. The form goes to {@link
+ * ChairTextDownload}.
+ */
 @Path("p/{partnership}/overview/paper")
 @Controller
 @RequestScoped
 public class ChairTextController extends AbstractController {
   static final Control<String> TEXT =
       Control.narrative(BoardOverviewService.CHAIR_TEXT, "The chair’s text");
+
+  /** Only the chair and the business unit are asked for a text. */
+  public record View(String action, boolean takesText) {}
 
   @Inject BoardOverviewService boardOverviewService;
 
@@ -48,15 +55,16 @@ public class ChairTextController extends AbstractController {
 
   private FormFlow flow() {
     Caller caller = caller();
-    require(boardOverviewService.takesChairText(caller.user()));
+    boolean takesText =
+        boardOverviewService.takesChairText(caller.user()).orElseThrow(NotFoundException::new);
     String overview = Urls.of("p", partnership, "overview");
     return FormFlow.of(
             form ->
                 new FormPage(
                     "board/paper.vm",
-                    Page.of(caller, MenuSection.OVERVIEW, "Add the chair’s text to the board paper")
+                    Page.of(caller, MenuSection.OVERVIEW, "Download the board paper")
                         .withBreadcrumbs(Link.to("Overview", overview)),
-                    overview + "/paper/download"))
+                    new View(overview + "/paper/download", takesText)))
         .controls(TEXT);
   }
 }

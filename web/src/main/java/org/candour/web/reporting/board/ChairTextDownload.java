@@ -50,7 +50,7 @@ public class ChairTextDownload extends AbstractController {
   }
 
   private String formUrl() {
-    require(boardOverviewService.takesChairText(caller().user()));
+    require(boardOverviewService.takesChairText(caller().user()).isPresent());
     return Urls.of("p", partnership, "overview", "paper");
   }
 }

@@ -12,6 +12,7 @@ import org.candour.web.common.Urls;
 public record ReviewLogPage(
     String year,
     String download,
+    Link yearBefore,
     List<String> columns,
     List<Line> lines,
     String coverage,
@@ -25,6 +26,9 @@ public record ReviewLogPage(
     return new ReviewLogPage(
         log.year().label(),
         base + "/overview/download/reviews?year=" + log.year().id(),
+        Link.to(
+            log.year().previous().label(),
+            base + "/overview/reviews?year=" + log.year().previous().id()),
         ReviewLog.COLUMNS,
         log.entries().stream()
             .map(

@@ -3,6 +3,8 @@ package org.candour.web.reporting.periodreports;
 import java.util.List;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.application.reporting.board.BoardOverviewService;
+import org.candour.application.reporting.periodreports.BoardPaperTables;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.document.write.chart.Chart;
@@ -13,6 +15,7 @@ import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.sections.PassageView;
+import org.candour.web.reporting.board.BoardOverviewPage;
 
 /**
  * View model of an annual or highlight report.
@@ -52,6 +55,7 @@ public record PeriodReportPage(
       String request,
       String editHref,
       boolean canWrite,
+      List<BoardOverviewPage> papers,
       List<Table> tables) {}
 
   /** One table, with its chart if it has one, and the page of the records behind it. */
@@ -121,7 +125,16 @@ public record PeriodReportPage(
             ? url(report) + Urls.of("sections", section.id())
             : "",
         section.canWrite(),
+        BoardPaperTables.paperIn(section.tables().stream())
+            .map(
+                paper ->
+                    BoardOverviewPage.of(
+                        new BoardOverviewService.Position(report.caller(), report.asAt(), paper),
+                        BoardPaperTables.figuresHeading(report)))
+            .stream()
+            .toList(),
         section.tables().stream()
+            .filter(table -> !BoardPaperTables.holdsBlock(table))
             .filter(table -> report.frozenOn().isEmpty() || !table.isEmpty())
             .map(table -> table(report, table))
             .toList());

@@ -3,7 +3,6 @@ package org.candour.application.common.store.history;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -44,13 +43,10 @@ public interface HistoryRepository {
   List<PastReview> withOpenActions(PartnershipId partnership, Optional<LocalDate> dueBefore);
 
   /**
-   * Like {@link #withOpenActions}, for the actions that are overdue on a day or were dropped.
-   * Unfinished reviews are included even if they have none.
+   * Like {@link #withOpenActions}, for the actions that are overdue on a day, and any dropped ones
+   * if asked. Unfinished reviews are included even if they have none.
    */
-  List<PastReview> withLateActions(PartnershipId partnership, LocalDate day);
-
-  /** Returns the extent of the reviews that count as such. */
-  SummaryRepository.Extent extent(PartnershipId partnership);
+  List<PastReview> withLateActions(PartnershipId partnership, LocalDate day, boolean withDropped);
 
   /** Notes the last day that can count each review, where an earlier release left it unknown. */
   void markPeriods(PartnershipId partnership);

@@ -1,0 +1,157 @@
+package org.candour.application.reporting.board;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.late.LateTask;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.DueDates;
+
+/**
+ * Drafts the board paper's verdict and its lists of late work.
+ *
+ * @param sources finds the record that an item quotes
+ */
+public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sources) {
+  private static final int OLDEST_NAMED = 2;
+  private static final DateTimeFormatter SHORT_DATE =
+      DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
+
+  public List<PaperBlock> all() {
+    LateCounts counts = late.counts();
+    List<LateItem> work =
+        late.items().stream().filter(item -> item.kind() != LateItem.Kind.ACTION).toList();
+    long reviews = late.ofKind(LateItem.Kind.REVIEW).size();
+    String other = reviews == 0 ? "Work" : "Reviews and other work";
+    return Stream.of(
+            PaperBlock.text(PaperBlock.Kind.VERDICT, counts.headline(), counts.remainder()),
+            new PaperBlock(
+                PaperBlock.Kind.TASKS,
+                reviews == work.size() ? "Reviews" : other,
+                work.stream().flatMap(this::tasks).toList(),
+                ""),
+            new PaperBlock(
+                PaperBlock.Kind.OWED_ACTIONS,
+                "Actions, by owner",
+                grouped(late.ofKind(LateItem.Kind.ACTION), item -> item.lead().owner())
+                    .flatMap(this::actions)
+                    .toList(),
+                ""))
+        .filter(block -> block.kind() == PaperBlock.Kind.VERDICT || !block.lines().isEmpty())
+        .toList();
+  }
+
+  /** Names the oldest tasks, the review's own time limit and any challenge, and counts the rest. */
+  private Stream<PaperBlock.Line> tasks(LateItem item) {
+    List<PaperBlock.Line> lines = new ArrayList<>();
+    for (LateTask task : item.tasks()) {
+      if (lines.size() < OLDEST_NAMED
+          || task.ofReview()
+          || task.standing() == Standing.CHALLENGED) {
+        List<String> heading = lines.isEmpty() ? heading(item) : List.of("", "", "");
+        lines.add(
+            PaperBlock.Line.of(
+                    sources.apply(item),
+                    heading.get(0),
+                    heading.get(1),
+                    heading.get(2),
+                    task.name(),
+                    task.owner(),
+                    date(task),
+                    dateNote(task),
+                    overdue(task))
+                .linkedTo(item.path()));
+      }
+    }
+    int more = item.tasks().size() - lines.size();
+    if (more > 0) {
+      lines.add(
+          PaperBlock.Line.of(
+              List.of(), "", "", "", Plural.count(more, "more task"), "", "", "", ""));
+    }
+    return lines.stream();
+  }
+
+  /** Recurring tasks share one heading. */
+  private List<String> heading(LateItem item) {
+    if (item.kind() == LateItem.Kind.RECURRING_TASK) {
+      return List.of(
+          late.ofKind(item.kind()).indexOf(item) == 0 ? item.kind().heading() : "", "", "");
+    }
+    String reason =
+        item.reason().isEmpty()
+            ? item.delay()
+            : (Sentence.withFullStop(item.delay()) + " " + item.reason()).strip();
+    return List.of(item.title(), item.source(), reason);
+  }
+
+  private String date(LateTask task) {
+    LocalDate first = task.first().orElseThrow();
+    if (task.dates().isPresent()) {
+      return (task.target() ? "Target " : "") + SHORT_DATE.format(first);
+    }
+    return task.standing() == Standing.WAITING
+        ? "Waiting " + Plural.count(ChronoUnit.MONTHS.between(first, late.day()), "month")
+        : "Since " + SHORT_DATE.format(first);
+  }
+
+  private static String dateNote(LateTask task) {
+    if (task.dates().isEmpty()) {
+      return "No due date";
+    }
+    DueDates dates = task.dates().get();
+    String when = dates.isOverdue(dates.current()) ? ", when already late" : "";
+    return dates.isPostponed() ? "Extended to " + SHORT_DATE.format(dates.current()) + when : "";
+  }
+
+  /** The actions that the reader cannot open share a line for each source and status. */
+  private Stream<PaperBlock.Line> actions(List<LateItem> ofOwner) {
+    return grouped(
+            ofOwner,
+            item -> item.path().isPresent() ? item : List.of(item.lead().name(), item.statusText()))
+        .map(
+            alike -> {
+              LateItem oldest = alike.get(0);
+              LateTask task = oldest.lead();
+              boolean open = oldest.path().isPresent();
+              return PaperBlock.Line.of(
+                      sources.apply(oldest),
+                      open
+                          ? oldest.title()
+                          : Plural.count(alike.size(), "action") + " from " + task.name(),
+                      open ? oldest.source() : "",
+                      oldest.reason(),
+                      task.status(),
+                      task.owner(),
+                      task.first().map(SHORT_DATE::format).orElse("Not set"),
+                      "",
+                      overdue(task))
+                  .linkedTo(oldest.path());
+            });
+  }
+
+  private static String overdue(LateTask task) {
+    return task.standing() == Standing.OVERDUE ? PaperLayout.YES : "No";
+  }
+
+  private static Stream<List<LateItem>> grouped(
+      List<LateItem> items, Function<LateItem, Object> key) {
+    return items.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream();
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.application.reporting.board;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.application.common.store.summary.BoardFiguresRepository;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.summary.SummaryProjector;
+import org.candour.domain.body.Register;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.ReportPeriod;
+
+/**
+ * Keeps the figures for the last 12 months, so that Overview need not read the year's closed cases.
+ * They are counted again each day, and whenever something that they count has changed.
+ */
+record StoredFigures(SummaryProjector records) {
+
+  /** Returns today's figures, given the cases in which anything is outstanding. */
+  List<PaperBlock> current(ReviewSummaries unsettled) {
+    Framework framework = records.data().history().on(unsettled.day()).orElse(null);
+    if (framework == null) {
+      return List.of();
+    }
+    BoardFiguresRepository repository = records.tx().repository(BoardFiguresRepository.class);
+    ReportPeriod period = ReportPeriod.yearTo(unsettled.day());
+    // The revision is read before the records, so that a change in between is counted next time.
+    BoardFiguresRepository.Counted stored =
+        repository
+            .find(records.partnership())
+            .orElse(new BoardFiguresRepository.Counted(0, "", List.of()));
+    String basis = basis(stored.revision(), framework, Figures.of(framework, unsettled, period));
+    List<BoardFiguresRepository.Block> blocks = stored.blocks();
+    if (!basis.equals(stored.basis())) {
+      blocks =
+          asStored(
+              PaperFigures.of(records, framework, records.countedSince(period.first()), period));
+      repository.put(records.partnership(), basis, blocks);
+    }
+    return blocks.stream()
+        .map(
+            block ->
+                new PaperBlock(
+                    PaperBlock.Kind.valueOf(block.kind()),
+                    block.heading(),
+                    block.rows().stream()
+                        .map(cells -> new PaperBlock.Line(cells, List.of(), ""))
+                        .toList(),
+                    block.note()))
+        .toList();
+  }
+
+  /**
+   * Most entries in an open case change no figure, so those cases are compared by their own
+   * figures.
+   */
+  private String basis(long revision, Framework framework, Figures unsettled) {
+    Register register = framework.register();
+    List<Object> inputs =
+        List.of(
+            revision,
+            unsettled.day(),
+            framework.version(),
+            records.data().calendar().toString(),
+            register.agencies().stream()
+                .map(agency -> agency.id() + agency.parent())
+                .sorted()
+                .toList(),
+            unsettled.reviews().stream().map(review -> review.subject() + review.review()).toList(),
+            asStored(new PaperFigures(register, unsettled, Optional.empty())));
+    return UUID.nameUUIDFromBytes(inputs.toString().getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  private static List<BoardFiguresRepository.Block> asStored(PaperFigures figures) {
+    return figures.blocks().stream()
+        .map(
+            block ->
+                new BoardFiguresRepository.Block(
+                    block.kind().name(), block.heading(), block.rows(), block.note()))
+        .toList();
+  }
+}

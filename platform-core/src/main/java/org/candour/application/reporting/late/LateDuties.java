@@ -1,0 +1,61 @@
+package org.candour.application.reporting.late;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.meetings.DueDuty;
+import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.OwedTask;
+
+/** Finds the recurring tasks and meetings that were missed, each dated from its oldest period. */
+record LateDuties(RequestContext request) {
+
+  Stream<SingleTask> all() {
+    Framework framework = request.caller().framework();
+    List<DueRow> passed =
+        DueDuty.rows(request).stream().filter(row -> !request.now().isBefore(row.dueAt())).toList();
+    return Stream.concat(
+        DueDuty.in(framework, passed).stream()
+            .map(
+                due ->
+                    task(
+                        due.duty().id(),
+                        due.duty().taskName(),
+                        due.duty().owner(),
+                        due.dates().first(),
+                        "duties/" + due.duty().id())),
+        framework.bodies().keySet().stream().flatMap(body -> meeting(body, passed).stream()));
+  }
+
+  private Optional<SingleTask> meeting(String body, List<DueRow> passed) {
+    Owner group = new Owner.OfBody(body, request.bodyName(body));
+    return passed.stream()
+        .filter(
+            row ->
+                RecurringDutyCalculator.isMeeting(row)
+                    && row.responsibleParty().equals(group.code()))
+        .map(row -> LondonTime.lastDay(row.dueAt()))
+        .min(Comparator.naturalOrder())
+        .map(due -> task(group.code(), "Hold a meeting and record its attendance", group, due, ""));
+  }
+
+  private static SingleTask task(String id, String name, Owner owner, LocalDate due, String path) {
+    OwedTask task =
+        new OwedTask(
+            "",
+            id,
+            name,
+            OwedTask.Party.of(owner),
+            OwedTask.Timing.of(OwedTask.Kind.DEADLINE, due),
+            false);
+    return new SingleTask(
+        LateItem.Kind.RECURRING_TASK, LateItem.Standing.OVERDUE, id, "", task, path);
+  }
+}

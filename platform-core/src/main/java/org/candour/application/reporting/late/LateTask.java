@@ -1,0 +1,85 @@
+package org.candour.application.reporting.late;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.DueDates;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.OwedTask;
+
+/**
+ * One task of a piece of late work, in words that every reader may see.
+ *
+ * @param name for an action, where it comes from
+ * @param owner a post, a group or the policy's name for an agency
+ * @param first its first due date or, if it has none, the day on which it arose
+ * @param status its standing in words, with any new date
+ * @param ofReview whether its date is the time limit of the review as a whole
+ */
+public record LateTask(
+    String name,
+    String owner,
+    Optional<LocalDate> first,
+    Optional<DueDates> dates,
+    boolean target,
+    Standing standing,
+    String status,
+    boolean ofReview) {
+
+  static LateTask of(OwedTask task, RequestContext request) {
+    OwedTask.Timing timing = task.timing();
+    Standing standing = standingOf(timing, request.now()).orElse(Standing.DELAYED);
+    return new LateTask(
+        task.name(),
+        task.owner().nameIn(request.caller().framework().register()),
+        Optional.of(timing.first()),
+        timing.dates(),
+        timing.kind() == OwedTask.Kind.TARGET,
+        standing,
+        status(standing, timing.dates(), "extended")
+            + (timing.missed().isPresent() ? " after a missed deadline" : ""),
+        task.ofReview());
+  }
+
+  /** Whether it is the same task as another, and is at least as bad and as old. */
+  boolean covers(LateTask other) {
+    return name.equals(other.name)
+        && owner.equals(other.owner)
+        && standing.compareTo(other.standing) <= 0
+        && (standing != other.standing || !first.orElseThrow().isAfter(other.first.orElseThrow()));
+  }
+
+  /** Empty while the task is on course. */
+  static Optional<Standing> standingOf(OwedTask.Timing timing, Instant now) {
+    if (!timing.isBehind(now)) {
+      return timing.isExtended() ? Optional.of(Standing.POSTPONED) : Optional.empty();
+    }
+    return Optional.of(
+        switch (timing.kind()) {
+          case DEADLINE -> Standing.OVERDUE;
+          case TARGET -> Standing.PAST_TARGET;
+          case UNDATED -> Standing.WAITING;
+          case CHALLENGE -> Standing.CHALLENGED;
+        });
+  }
+
+  /** Words a standing, given the verb for a date that has moved. */
+  static String status(Standing standing, Optional<DueDates> dates, String verb) {
+    Optional<String> moved =
+        dates.filter(DueDates::isPostponed).map(due -> verb + " to " + Sentence.day(due.current()));
+    String suffix = moved.map(", "::concat).orElse("");
+    return switch (standing) {
+      case OVERDUE -> "Overdue" + suffix;
+      case DELAYED -> "Delayed";
+      case PAST_TARGET -> "Past its target date" + suffix;
+      case WAITING -> "Waiting, with no due date";
+      case CHALLENGED -> "Challenge not answered";
+      case AWAITING_SIGN_OFF -> "Reported as done, not signed off";
+      case POSTPONED -> Sentence.capitalise(moved.orElseThrow());
+      case DROPPED -> ActionSummary.Status.CLOSED.label();
+    };
+  }
+}

@@ -1,0 +1,35 @@
+package org.candour.application.reporting.late;
+
+import java.util.List;
+import org.candour.application.common.request.RequestContext;
+import org.candour.engine.summary.OwedTask;
+
+/**
+ * Late work that is one task, with no text to quote: a referral, a recurring task or a meeting.
+ *
+ * @param path empty if the reader cannot open it
+ */
+record SingleTask(
+    LateItem.Kind kind,
+    LateItem.Standing standing,
+    String id,
+    String reference,
+    OwedTask task,
+    String path)
+    implements LateWork {
+
+  @Override
+  public List<LateTask> tasks(RequestContext request) {
+    return List.of(LateTask.of(task, request));
+  }
+
+  @Override
+  public Wording wording(LateSources sources) {
+    return new Wording(
+        Quote.fixed(kind == LateItem.Kind.REFERRAL ? "Referral" : task.name()),
+        Quote.fixed(reference),
+        "",
+        Quote.NONE,
+        path);
+  }
+}

@@ -1,0 +1,163 @@
+package org.candour.engine.summary;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.summary.OwedTask.Kind;
+import org.candour.engine.summary.OwedTask.Party;
+import org.candour.engine.summary.OwedTask.Timing;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
+import org.candour.engine.validation.KnownEntry;
+
+/** Finds what a case still owes: its open deadlines, and the tasks that none of them covers. */
+record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
+
+  List<OwedTask> read(List<Task> tasks) {
+    List<OwedTask> dated = assessment.all().stream().flatMap(this::deadlines).toList();
+    List<PendingTask> pending = PendingTask.in(assessment);
+    Stream<OwedTask> others =
+        tasks.stream()
+            .flatMap(task -> timing(task).map(timing -> owed(task, timing, pending)).stream())
+            .filter(other -> dated.stream().noneMatch(due -> isSameWork(due, other)));
+    return Stream.concat(dated.stream(), others).distinct().toList();
+  }
+
+  private static boolean isSameWork(OwedTask one, OwedTask other) {
+    return one.review().equals(other.review())
+        && one.step().equals(other.step())
+        && one.owner().equals(other.owner());
+  }
+
+  private Stream<OwedTask> deadlines(ReviewStatus review) {
+    Optional<StepDeadline> clock =
+        review.type().isOfCase()
+            ? Optional.empty()
+            : ReviewProgress.of(review, assessment.about()).clock().map(StatutoryClock::deadline);
+    return Stream.concat(
+        review.due().stream()
+            .filter(due -> due.isOpen() && due.dueBefore().isPresent())
+            .map(
+                due ->
+                    new OwedTask(
+                        answering(review.review()),
+                        due.step(),
+                        due.stepName(),
+                        Party.of(new TaskOwner(due.responsibleParty(), due.responsiblePartyName())),
+                        timing(due),
+                        clock.filter(due::equals).isPresent())),
+        clock.filter(due -> !due.isOpen()).flatMap(due -> leftOnClock(review, due)).stream());
+  }
+
+  /** A clock runs on after its longest step, until its other steps are done too. */
+  private Optional<OwedTask> leftOnClock(ReviewStatus review, StepDeadline clock) {
+    return review.steps().stream()
+        .filter(status -> !status.isDone())
+        .map(StepStatus::step)
+        .filter(
+            step ->
+                FirstLimit.stepsOf(review.type()).contains(step)
+                    || ReviewProgress.isOnLaterClock(review.type(), step))
+        .findFirst()
+        .map(
+            step ->
+                new OwedTask(
+                    review.review(),
+                    step.id(),
+                    step.taskName(),
+                    Party.of(step.owner()),
+                    timing(clock),
+                    true));
+  }
+
+  /** The business unit books and records a group's step, but the group owes it. */
+  private OwedTask owed(Task task, Timing timing, List<PendingTask> pending) {
+    Optional<PendingTask> step =
+        pending.stream()
+            .filter(each -> each.review().equals(task.review()) && each.step().equals(task.step()))
+            .filter(
+                each ->
+                    switch (task.kind()) {
+                      case BOOK, DECIDE_AT_MEETING, APPROVE -> true;
+                      case DO -> task.owner().isBusinessUnit() && task.name().equals(each.name());
+                      default -> false;
+                    })
+            .findFirst();
+    return new OwedTask(
+        answering(task.review()),
+        task.step(),
+        step.map(PendingTask::name).orElse(task.name()),
+        step.map(each -> Party.of(each.owner())).orElse(Party.of(task.owner())),
+        timing,
+        false);
+  }
+
+  /** The first review that stands also answers for the case's own duties. */
+  private String answering(String review) {
+    List<String> standing =
+        assessment.reviews().stream()
+            .filter(each -> !each.isSetAside())
+            .map(ReviewStatus::review)
+            .toList();
+    return standing.contains(review) ? review : standing.stream().findFirst().orElse("");
+  }
+
+  /** Empty if the task lapses, only chases another, or takes its date from a step's deadline. */
+  private static Optional<Timing> timing(Task task) {
+    Optional<Timing> undated =
+        Optional.of(Timing.of(Kind.UNDATED, task.timing().since()))
+            .filter(any -> task.dueBefore().isEmpty());
+    return switch (task.kind()) {
+      case BOOK_AHEAD, SEND_PACK, COMMENT -> Optional.empty();
+      case CHASE -> undated.filter(any -> task.timing().from().isEmpty());
+      case ANSWER_CHALLENGE -> Optional.of(Timing.of(Kind.CHALLENGE, task.timing().since()));
+      case RECHECK, REVIEW_DELAY, WRITE_SECTION, ANSWER_REQUEST ->
+          task.lastDay()
+              .filter(day -> !task.isTarget())
+              .map(day -> Timing.of(Kind.DEADLINE, day))
+              .or(() -> undated);
+      default -> undated;
+    };
+  }
+
+  private Timing timing(StepDeadline due) {
+    LocalDate first = firstDate(due);
+    return new Timing(
+        due.target() ? Kind.TARGET : Kind.DEADLINE,
+        due.basis().missed().filter(first::isAfter).orElse(first),
+        due.basis().missed(),
+        due.dueBefore().orElseThrow());
+  }
+
+  /** Where the policy leaves the date to the case, the first one that was set is the original. */
+  private LocalDate firstDate(StepDeadline due) {
+    LocalDate current = due.day().orElseThrow();
+    return due.extendedFrom()
+        .or(
+            () ->
+                entries.stream()
+                    .map(KnownEntry::event)
+                    .filter(ProgressEvent.Extended.class::isInstance)
+                    .map(ProgressEvent.Extended.class::cast)
+                    .filter(
+                        set ->
+                            due.calculation().isEmpty()
+                                && set.review().equals(due.review())
+                                && set.step().equals(due.step())
+                                && set.rule().equals(due.rule().id().value()))
+                    .map(ProgressEvent.Extended::until)
+                    .findFirst())
+        .filter(current::isAfter)
+        .orElse(current);
+  }
+}

@@ -1,0 +1,42 @@
+package org.candour.persistence.sql;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.store.summary.BoardFiguresRepository;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** The SQL implementation of {@link BoardFiguresRepository}. */
+public record SqlBoardFiguresRepository(Sql sql) implements BoardFiguresRepository {
+
+  @Override
+  public Optional<Counted> find(PartnershipId partnership) {
+    return sql
+        .query(
+            "select revision, basis, coalesce(content, '[]') from board_figures where partnership = ?",
+            row ->
+                new Counted(
+                    row.getLong(1),
+                    row.getString(2),
+                    List.of(ProjectionJson.read(row.getBytes(3), Block[].class))),
+            List.of(partnership.value()))
+        .stream()
+        .findFirst();
+  }
+
+  @Override
+  public void put(PartnershipId partnership, String basis, List<Block> blocks) {
+    sql.update(
+        "insert into board_figures (partnership, basis, content) values (?, ?, ?)"
+            + " on duplicate key update basis = values(basis), content = values(content)",
+        partnership.value(),
+        basis,
+        ProjectionJson.write(blocks));
+  }
+
+  /** Call it in each transaction that changes a settled case, a finding or imported history. */
+  void invalidate(PartnershipId partnership) {
+    sql.update(
+        "insert into board_figures (partnership, revision) values (?, 1) on duplicate key update revision = revision + 1",
+        partnership.value());
+  }
+}
