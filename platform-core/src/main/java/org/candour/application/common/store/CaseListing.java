@@ -5,20 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.engine.access.AccessSnapshot;
-import org.candour.engine.progress.ReviewPhase;
 
 /**
  * What lists need to know of a case without assessing it, besides its rows in the other
  * projections. It holds no personal text.
  *
  * @param reviewers what awaits the reviewer, for each review that has one
- * @param phases the phases that each running review has reached, by review
+ * @param phases unused, but a node of release 1.1.0 cannot read a listing without it
  * @param expires when time alone may next change the case's projections
  */
 public record CaseListing(
     AccessSnapshot access,
     List<ReviewerWork> reviewers,
-    Map<String, List<ReviewPhase>> phases,
+    Map<String, Object> phases,
     Optional<Instant> expires) {
   public boolean hasExpired(Instant now) {
     return expires.filter(end -> !now.isBefore(end)).isPresent();
