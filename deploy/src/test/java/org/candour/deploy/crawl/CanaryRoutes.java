@@ -19,6 +19,7 @@ final class CanaryRoutes {
       Set.of(
           "GET /p/{partnership}/cases/{reference}",
           "GET /p/{partnership}/cases/{reference}/history",
+          "GET /p/{partnership}/overview",
           "getCase",
           "getJournal",
           "getFamily",

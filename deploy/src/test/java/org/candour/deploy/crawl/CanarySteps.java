@@ -443,6 +443,7 @@ final class CanarySteps {
         day(60));
   }
 
+  /** The delay stays open, so that the case has a row in the board paper. */
   void scrutinise() {
     for (String command : List.of("start-delay", "review-delay")) {
       subject.onCase(
@@ -452,7 +453,7 @@ final class CanarySteps {
           day(0),
           day(30));
     }
-    subject.onCase(UNIT, "{'do': 'end-delay', 'review': 'review-1', 'ended': '%s'}", day(0));
+
     subject.onCase(
         SCRUTINEER, "{'do': 'note-scrutiny', 'note': 'challenge', 'text': '$SCRUTINY_NOTE'}");
     subject.onCase(

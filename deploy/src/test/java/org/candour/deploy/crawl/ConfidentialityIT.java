@@ -199,6 +199,17 @@ class ConfidentialityIT {
   }
 
   @Test
+  void a_member_who_cannot_open_a_late_case_reads_its_row_but_no_typed_text() {
+    CanaryCase mk = store(MAIN_SCENARIO);
+    String url = "/api/partnerships/mk-together/overview/late";
+    String late = mk.get(Role.MATTER_READER, url).toString();
+
+    assertThat(late).contains(mk.id("reference"), "for an inquest");
+    assertThat(mk.disclosures().canariesIn(late)).isEmpty();
+    assertThat(mk.get(Role.CONFLICTED, url).toString()).doesNotContain(mk.id("reference"));
+  }
+
+  @Test
   @Tag("long")
   void every_canary_is_stored_and_every_role_is_played() {
     Set<Canary> canaries = EnumSet.noneOf(Canary.class);
