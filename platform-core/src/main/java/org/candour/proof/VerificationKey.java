@@ -5,7 +5,6 @@ import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
@@ -53,21 +52,31 @@ public record VerificationKey(String id, ByteString encoded) {
   }
 
   /**
-   * Parses a file of keys, one per line.
+   * Parses a file of keys: one per line, or the JSON that the service publishes.
    *
-   * @throws IllegalArgumentException if a line is malformed or its id does not match its key
+   * @throws IllegalArgumentException if it is malformed or an id does not match its key
    */
   public static List<VerificationKey> parse(String file) {
-    List<VerificationKey> keys = new ArrayList<>();
-    for (String line : file.lines().filter(l -> !l.isBlank()).toList()) {
-      int space = line.indexOf(' ');
-      VerificationKey key =
-          of(ByteString.of(Base64.getDecoder().decode(line.substring(space + 1).strip())));
-      if (space < 0 || !key.id().equals(line.substring(0, space))) {
-        throw new IllegalArgumentException("key id does not match its key: " + line);
-      }
-      keys.add(key);
+    return file.stripLeading().startsWith("{")
+        ? parseJson(file)
+        : file.lines().filter(line -> !line.isBlank()).map(VerificationKey::parseLine).toList();
+  }
+
+  private static List<VerificationKey> parseJson(String file) {
+    List<MinimalJsonParser.Node> keys = MinimalJsonParser.parse(file).field("keys").items();
+    if (keys.isEmpty()) {
+      throw new IllegalArgumentException("the file lists no keys. Save /api/record/keys again.");
     }
-    return keys;
+    return keys.stream().map(key -> parseLine(key.text("id") + " " + key.text("encoded"))).toList();
+  }
+
+  private static VerificationKey parseLine(String line) {
+    int space = line.indexOf(' ');
+    VerificationKey key =
+        of(ByteString.of(Base64.getDecoder().decode(line.substring(space + 1).strip())));
+    if (space < 0 || !key.id().equals(line.substring(0, space))) {
+      throw new IllegalArgumentException("key id does not match its key: " + line);
+    }
+    return key;
   }
 }

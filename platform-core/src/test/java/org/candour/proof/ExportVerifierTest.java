@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -368,6 +369,30 @@ class ExportVerifierTest {
           Verify.run(List.of(arguments), new PrintStream(output, true, StandardCharsets.UTF_8));
       assertEquals(expected, ended, output.toString(StandardCharsets.UTF_8));
       return output.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void trusts_only_the_keys_in_the_json_that_the_service_publishes() throws IOException {
+      String export =
+          Files.write(folder.resolve("case.zip"), zip(Set.of(), Optional.of(4L))).toString();
+      VerificationKey own = shire.key.publicKey();
+      VerificationKey other = SigningKey.generate().publicKey();
+
+      run(Verify.HOLDS, export, "--keys", published(own.id(), own));
+      run(Verify.FAULT, export, "--keys", published(other.id(), other));
+      run(Verify.UNCHECKED, export, "--keys", published(own.id(), other));
+      Path problem = Files.writeString(folder.resolve("problem.json"), "{\"status\": 404}");
+      assertTrue(
+          run(Verify.UNCHECKED, export, "--keys", problem.toString()).contains("/api/record/keys"));
+    }
+
+    private String published(String id, VerificationKey key) throws IOException {
+      String json =
+          """
+          {"signsNow": "%s", "keys": [{"id": "%s", "algorithm": "Ed25519", "encoded": "%s"}]}
+          """
+              .formatted(id, id, Base64.getEncoder().encodeToString(key.encoded().array()));
+      return Files.writeString(folder.resolve("keys.json"), json).toString();
     }
 
     @Test

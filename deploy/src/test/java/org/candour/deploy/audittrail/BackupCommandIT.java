@@ -122,6 +122,11 @@ class BackupCommandIT {
             home.resolve("heads/mk-together.keys").toString(),
             file.toString())
         .expect(0);
+    Path published = folder.resolve("keys.json");
+    http.send(
+        HttpRequest.newBuilder(address.resolve("/api/record/keys")).build(),
+        HttpResponse.BodyHandlers.ofFile(published));
+    run(home, "verify", file.toString(), "--keys", published.toString()).expect(0);
     run(home, "verify", "no-such-file.zip").expect(2, "no-such-file.zip");
   }
 
