@@ -10,22 +10,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.reporting.late.LateCounts;
-import org.candour.application.reporting.late.LateItem;
 import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
-import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
 /**
- * The business unit's tasks of chasing other people's overdue work. Each lasts until that work is
- * done. The procedure has its own task for chasing a return.
+ * The business unit's tasks of chasing other people's overdue work in cases. Each lasts until that
+ * work is done. The procedure has its own task for chasing a return.
  */
-record ChaseTasks(TaskQuery inCases, OwnWork own, LateCounts late) {
+record ChaseTasks(TaskQuery inCases) {
   /** The most overdue tasks that are chased one by one. */
   private static final int MOST = 20;
 
@@ -33,18 +29,13 @@ record ChaseTasks(TaskQuery inCases, OwnWork own, LateCounts late) {
     List<ListRows.OpenTask> overdue = inCases.overdueOfOthers(MOST + 1);
     List<ListedTask> tasks = new ArrayList<>(oneByOne(overdue.stream().limit(MOST)).toList());
     if (overdue.size() > MOST) {
-      tasks.add(together("other overdue tasks", "/work?whose=all&due=overdue"));
-    }
-    long actions =
-        late.count(LateItem.Kind.ACTION, LateItem.Standing.OVERDUE) - own.overdueActions();
-    if (actions > 0) {
-      tasks.add(together(Plural.count(actions, "overdue action"), "/actions?which=overdue"));
-    }
-    long recurring =
-        late.count(LateItem.Kind.RECURRING_TASK, LateItem.Standing.OVERDUE)
-            - own.overdueRecurringTasks();
-    if (recurring > 0) {
-      tasks.add(together(Plural.count(recurring, "overdue recurring task"), "/overview#late"));
+      tasks.add(
+          new ListedTask(
+              Kind.CHASE,
+              "Chase other overdue tasks",
+              "",
+              "/work?whose=all&due=overdue",
+              Timing.OVERDUE));
     }
     return tasks.stream();
   }
@@ -99,9 +90,5 @@ record ChaseTasks(TaskQuery inCases, OwnWork own, LateCounts late) {
         "",
         TaskPaths.of("cases", first.reference()),
         new Timing(task.dueBefore(), true, Optional.empty(), Optional.empty()));
-  }
-
-  private static ListedTask together(String what, String path) {
-    return new ListedTask(Kind.CHASE, "Chase " + what, "", path, Timing.OVERDUE);
   }
 }

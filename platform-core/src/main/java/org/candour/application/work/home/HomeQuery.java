@@ -19,7 +19,6 @@ import org.candour.application.common.store.HomeListRepository;
 import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
-import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
@@ -97,7 +96,6 @@ record HomeQuery(
     Caller caller = request.caller();
     Optional<LateListQuery.Outline> outline =
         oversees() ? Optional.of(new LateListQuery(request).outline(withRows)) : Optional.empty();
-    Optional<LateCounts> late = outline.map(LateListQuery.Outline::counts);
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings =
         to.everyCase()
@@ -107,8 +105,8 @@ record HomeQuery(
         caller,
         request.now(),
         isNewcomer(),
-        late,
-        new OwnTaskQuery(this, cache, mailServer, late.filter(counts -> caller.inBusinessUnit()))
+        outline.map(LateListQuery.Outline::counts),
+        ownTasks(cache, mailServer)
             .pressing(caller.role() == PrimaryRole.AGENCY_CONTACT ? REQUESTS : TASK_ROWS),
         outline
             .map(found -> new LiveReviewQuery(lists, to).worstFirst(found.overdueReviews()))
@@ -119,13 +117,7 @@ record HomeQuery(
   }
 
   OwnTaskQuery ownTasks(ReferenceDataCache cache, boolean mailServer) {
-    return new OwnTaskQuery(
-        this,
-        cache,
-        mailServer,
-        request.caller().inBusinessUnit()
-            ? Optional.of(new LateListQuery(request).counts(withRows))
-            : Optional.empty());
+    return new OwnTaskQuery(this, cache, mailServer);
   }
 
   MonthAhead monthAhead() {

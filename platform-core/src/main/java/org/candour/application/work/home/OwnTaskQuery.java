@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +16,6 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.HomeListRepository.HomeList;
-import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.work.home.ListedTask.Timing;
 import org.candour.application.work.worklist.ListService;
 import org.candour.application.work.worklist.OwnWork;
@@ -38,9 +36,7 @@ final class OwnTaskQuery {
   /** The tasks that arise outside the procedure. They are few, so all are read. */
   private final List<ListedTask> others;
 
-  /** Takes the partnership's late work if the caller has to chase it. */
-  OwnTaskQuery(
-      HomeQuery home, ReferenceDataCache cache, boolean mailServer, Optional<LateCounts> toChase) {
+  OwnTaskQuery(HomeQuery home, ReferenceDataCache cache, boolean mailServer) {
     RequestContext request = home.request();
     now = request.now();
     dated = new OwnWork(request, home.to());
@@ -53,7 +49,9 @@ final class OwnTaskQuery {
                 : List.of());
     others =
         Stream.of(
-                toChase.stream().flatMap(late -> new ChaseTasks(inCases, dated, late).all()),
+                request.caller().inBusinessUnit()
+                    ? new ChaseTasks(inCases).all()
+                    : Stream.<ListedTask>empty(),
                 new IncomingTasks(request, home.to(), home.withRows()).all(),
                 returns.additional(),
                 new AdministrationTasks(request, cache, home.withRows(), mailServer).all())

@@ -70,16 +70,4 @@ public final class OwnWork {
         .filter(request.now()::isBefore)
         .min(Comparator.naturalOrder());
   }
-
-  public long overdueActions() {
-    return all.unworded()
-        .filter(ListRows.WorkRow::overdue)
-        .flatMap(row -> row.task().stream())
-        .filter(task -> task.kind() == ListRows.Task.Kind.ACTION)
-        .count();
-  }
-
-  public long overdueRecurringTasks() {
-    return dated.recurring().stream().filter(DueFilter.overdueAt(request.now())::matches).count();
-  }
 }
