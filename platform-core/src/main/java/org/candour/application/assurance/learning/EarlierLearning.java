@@ -1,7 +1,6 @@
 package org.candour.application.assurance.learning;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What was found or recommended before, among what the reader may see. Having none does not show
@@ -9,7 +8,7 @@ import java.util.stream.Stream;
  *
  * @param sameTheme the closest in wording, then the latest, of those that share a theme
  * @param sameThemeTotal how many share a theme
- * @param similarWording the closest in wording of the rest
+ * @param similarWording the closest in wording of the rest, which only the API gives
  */
 public record EarlierLearning(
     List<Match> sameTheme, int sameThemeTotal, List<Match> similarWording) {
@@ -22,10 +21,6 @@ public record EarlierLearning(
     public Match(LearningItem item, List<String> words) {
       this(item, words, 0);
     }
-  }
-
-  public Stream<LearningItem> items() {
-    return Stream.concat(sameTheme.stream(), similarWording.stream()).map(Match::item);
   }
 
   /** Whether an earlier finding has the same theme, so that a new one may be a repeat. */

@@ -1,10 +1,8 @@
 package org.candour.web.assurance.learning;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.common.request.Caller;
@@ -12,10 +10,7 @@ import org.candour.domain.learning.Themes;
 
 /** View model of the earlier findings and recommendations that are shown beside a new one. */
 public record EarlierPanel(
-    String summary,
-    String sameThemeHeading,
-    List<LearningItemCard> sameTheme,
-    List<LearningItemCard> similarWording) {
+    String summary, String sameThemeHeading, List<LearningItemCard> sameTheme) {
   /**
    * What an action plan shows under one recommendation.
    *
@@ -24,25 +19,16 @@ public record EarlierPanel(
   public record OfRecommendation(String themes, String themesHref, EarlierPanel earlier) {}
 
   static EarlierPanel of(EarlierLearning earlier, Caller caller, Themes themes) {
-    List<String> counts = new ArrayList<>();
-    if (earlier.sameThemeTotal() > 0) {
-      counts.add(earlier.sameThemeTotal() + " with the same theme");
-    }
-    if (!earlier.similarWording().isEmpty()) {
-      counts.add(earlier.similarWording().size() + " with similar wording");
-    }
-    Function<List<EarlierLearning.Match>, List<LearningItemCard>> cards =
-        matches ->
-            matches.stream().map(match -> LearningItemCard.of(match, caller, themes)).toList();
     int shown = earlier.sameTheme().stream().mapToInt(match -> 1 + match.repeats()).sum();
     return new EarlierPanel(
-        "Earlier learning: " + String.join(", ", counts),
+        "Earlier learning: " + earlier.sameThemeTotal() + " with the same theme",
         "Same theme"
             + (earlier.sameThemeTotal() > shown
                 ? ": the closest " + shown + " of " + earlier.sameThemeTotal()
                 : ""),
-        cards.apply(earlier.sameTheme()),
-        cards.apply(earlier.similarWording()));
+        earlier.sameTheme().stream()
+            .map(match -> LearningItemCard.of(match, caller, themes))
+            .toList());
   }
 
   /** Returns the panel of each recommendation of a case, by the recommendation's id. */
@@ -72,6 +58,6 @@ public record EarlierPanel(
   }
 
   public boolean isEmpty() {
-    return sameTheme.isEmpty() && similarWording.isEmpty();
+    return sameTheme.isEmpty();
   }
 }
