@@ -1029,6 +1029,7 @@ components:
             do: { type: string, enum: [appoint-reviewer] }
             review: { type: string, maxLength: 200 }
             candidate: { type: integer, format: int64, minimum: 1 }
+            address: { type: string, maxLength: 200, description: "Their email address, if they were recorded without one." }
             reason: { type: string, maxLength: 20000 }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     InviteReviewer:

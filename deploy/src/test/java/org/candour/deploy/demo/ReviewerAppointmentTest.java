@@ -50,6 +50,7 @@ import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -184,7 +185,8 @@ class ReviewerAppointmentTest {
   }
 
   private static AppointReviewer appoint(long candidate) {
-    return new AppointReviewer(REVIEW, candidate, Optional.of("Available now."), Map.of(), true);
+    return new AppointReviewer(
+        REVIEW, candidate, Optional.empty(), Optional.of("Available now."), Map.of(), true);
   }
 
   private void removeReviewer() {
@@ -325,11 +327,27 @@ class ReviewerAppointmentTest {
             refusal(
                 execute(
                     MANAGER,
-                    new AppointReviewer(REVIEW, candidate, Optional.empty(), Map.of(), true))))
+                    new AppointReviewer(
+                        REVIEW, candidate, Optional.empty(), Optional.empty(), Map.of(), true))))
         .contains("another quote is lower");
     assertThat(refusal(execute(MANAGER, appoint(candidate))))
         .contains("one of the partnership’s agencies");
     assertThat(review(MANAGER).reviewers()).hasSize(1);
+  }
+
+  @Test
+  void a_missing_address_is_given_with_the_appointment() {
+    removeReviewer();
+    long una = addCandidateWithinBudget("");
+
+    assertThat(refusal(execute(MANAGER, appoint(una)))).contains("email address");
+    assertThat(refusal(execute(MANAGER, appointAt(una, "una")))).isEqualTo(WorkEmailAddress.WRONG);
+    assertThat(done(MANAGER, appointAt(una, "una@example.org")).link()).isPresent();
+  }
+
+  private static AppointReviewer appointAt(long candidate, String address) {
+    return new AppointReviewer(
+        REVIEW, candidate, Optional.of(address), Optional.of("Available now."), Map.of(), true);
   }
 
   @Test
@@ -340,6 +358,8 @@ class ReviewerAppointmentTest {
 
     assertThat(refusal(choose("Ivo"))).contains("one of this review’s candidates");
     assertThat(refusal(execute(MANAGER, appoint(una)))).contains("not the candidate chosen");
+    assertThat(refusal(execute(MANAGER, appointAt(ivo, "una@example.org"))))
+        .contains("already has an email address");
     done(MANAGER, appoint(ivo));
   }
 

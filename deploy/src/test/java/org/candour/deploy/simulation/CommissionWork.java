@@ -53,7 +53,12 @@ record CommissionWork(Visit visit) {
     execute(
         visit.basis(visit.requireOffer(Offer.Act.DO)),
         new CommissionCommand.AppointReviewer(
-            review, candidate.sequence(), Optional.of(Answers.TEXT), answers, false));
+            review,
+            candidate.sequence(),
+            Optional.empty(),
+            Optional.of(Answers.TEXT),
+            answers,
+            false));
     return "appointed";
   }
 

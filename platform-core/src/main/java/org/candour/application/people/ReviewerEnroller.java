@@ -17,6 +17,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -57,8 +58,9 @@ public record ReviewerEnroller(CommandContext context) {
     }
     if (address.isEmpty()) {
       throw RollbackException.refused(
-          Reason.input("candidate", "We need this candidate’s email address to invite them.")
-              .withRemedy("Withdraw the candidate and record them again with their address."));
+          Reason.input(
+              CommissionEvent.ADDRESS,
+              "Enter this candidate’s email address, so that we can invite them."));
     }
     InvitedPerson invitee =
         PeopleService.latestInvitee(

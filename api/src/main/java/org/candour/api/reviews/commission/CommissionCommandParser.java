@@ -56,6 +56,7 @@ public final class CommissionCommandParser {
           new CommissionCommand.AppointReviewer(
               review,
               json.sequenceNumber("candidate"),
+              json.optionalText("address"),
               json.optionalNarrative("reason"),
               answers.parseAll(json, "answers"),
               handOver);

@@ -36,6 +36,7 @@ public sealed interface CommissionCommand extends Command {
   /**
    * Appoints a candidate, and invites them if they have no account.
    *
+   * @param address their email address, if they were recorded without one
    * @param answers the answers to the appointing step's other questions
    * @param handOver whether an invitation link is returned to pass on, instead of being emailed
    */
@@ -44,6 +45,7 @@ public sealed interface CommissionCommand extends Command {
   record AppointReviewer(
       String review,
       long candidate,
+      Optional<String> address,
       Optional<String> reason,
       Map<String, Value> answers,
       boolean handOver)

@@ -27,6 +27,7 @@ import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicReferralCommand;
@@ -150,7 +151,8 @@ public final class JournalFormat {
             .addMixIn(PeriodReportCommand.WriteSection.class, TextFormatMixin.class)
             .addMixIn(ScrutinyAuditCommand.SaveScrutinyReport.class, TextFormatMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
-            .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
+            .addMixIn(PersonCommand.NamePerson.class, AddressMixin.class)
+            .addMixIn(CommissionCommand.AppointReviewer.class, AddressMixin.class)
             .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
             .addMixIn(PublicReferralCommand.PersonChoice.class, AddReferralMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
@@ -301,7 +303,7 @@ public final class JournalFormat {
   }
 
   /** Omits an absent address, to match requests serialised before the field existed. */
-  interface NamePersonMixin {
+  interface AddressMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> address();
   }

@@ -82,18 +82,22 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
 
   private static CommissionEvent.CandidateRecorded candidate(
       CommissionCommand.RecordCandidate command, Step step) {
+    Map<String, Value> answers = new HashMap<>(command.answers());
+    answers.putAll(text(CommissionEvent.NAME, Optional.of(command.name())));
+    answers.putAll(text(CommissionEvent.ADDRESS, validAddress(command.address())));
+    answers.putAll(text(CommissionEvent.NOTES, command.notes()));
+    return new CommissionEvent.CandidateRecorded(
+        command.review(), step.id(), command.answer(), command.pence(), answers);
+  }
+
+  private static Optional<String> validAddress(Optional<String> given) {
     Optional<String> address =
-        command.address().map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
+        given.map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
     if (address.filter(typed -> !WorkEmailAddress.isValid(typed)).isPresent()) {
       throw RollbackException.refused(
           Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
     }
-    Map<String, Value> answers = new HashMap<>(command.answers());
-    answers.putAll(text(CommissionEvent.NAME, Optional.of(command.name())));
-    answers.putAll(text(CommissionEvent.ADDRESS, address));
-    answers.putAll(text(CommissionEvent.NOTES, command.notes()));
-    return new CommissionEvent.CandidateRecorded(
-        command.review(), step.id(), command.answer(), command.pence(), answers);
+    return address;
   }
 
   private Optional<IssuedInvitationLink> appoint(
@@ -107,6 +111,12 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
                     RollbackException.refused(
                         Reason.integrity(
                             "candidate", "That is not one of this review’s candidates.")));
+    Optional<String> address = validAddress(command.address());
+    if (address.isPresent() && candidate.address().isPresent()) {
+      throw RollbackException.refused(
+          Reason.input(CommissionEvent.ADDRESS, "This candidate already has an email address.")
+              .withRemedy("To change it, withdraw the candidate and record them again."));
+    }
     Map<String, Value> given = new HashMap<>(command.answers());
     given.putAll(text(CommissionEvent.REASON, command.reason()));
     HoldsReviewRole role =
@@ -114,7 +124,13 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     boolean stepDone = review.stepStatus().flatMap(StepStatus::met).isPresent();
     long sequence =
         append(candidate.appointment(review.step(), stepDone, role.commission(), given));
-    return enrol(candidate, role, review, sequence, command.handOver());
+    return enrol(
+        candidate.name(),
+        address.or(candidate::address),
+        role,
+        review,
+        sequence,
+        command.handOver());
   }
 
   private Optional<IssuedInvitationLink> invite(
@@ -138,17 +154,24 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
         new HoldsReviewRole(review.step().appoints().orElseThrow(), Ids.next(context.now()));
     List<JournalEvent> events = new ArrayList<>(List.of(candidate.recorded()));
     events.addAll(candidate.appointment(review.step(), true, role.commission(), Map.of()));
-    return enrol(candidate, role, review, append(events) + 1, command.handOver());
+    return enrol(
+        candidate.name(),
+        candidate.address(),
+        role,
+        review,
+        append(events) + 1,
+        command.handOver());
   }
 
   private Optional<IssuedInvitationLink> enrol(
-      Candidate candidate,
+      String name,
+      Optional<String> address,
       HoldsReviewRole role,
       CommissionView.OfReview review,
       long sequence,
       boolean handOver) {
     ReviewerEnroller.Enrolled enrolled =
-        new ReviewerEnroller(context).enrol(candidate.name(), candidate.address(), role, handOver);
+        new ReviewerEnroller(context).enrol(name, address, role, handOver);
     if (Engine.access(opened.caseFile()).excluded().containsKey(enrolled.person())) {
       throw RollbackException.refused(
           Reason.integrity("candidate", "This person cannot be given access to this case.")

@@ -28,6 +28,7 @@ record AppointReviewerForm(ReviewerSelection selection) {
       FormFrame frame,
       String name,
       String quote,
+      boolean lacksAddress,
       List<String> unmetCriteria,
       boolean needsReason,
       List<Question> questions,
@@ -35,11 +36,11 @@ record AppointReviewerForm(ReviewerSelection selection) {
 
   FormFlow flow() {
     return FormFlow.of(this::page)
-        .controls(reason())
+        .controls(CandidateForm.EMAIL, reason())
         .check(data -> policyAnswers(questions(), data).errors())
         .acceptingPastEvent()
         .version(selection.view().caseView().tag())
-        .refusals(atAnswers(List.of(reason()), questions()));
+        .refusals(atAnswers(List.of(CandidateForm.EMAIL, reason()), questions()));
   }
 
   /** Returns the command. {@code handOver} is whether the user passes the invitation on. */
@@ -47,6 +48,7 @@ record AppointReviewerForm(ReviewerSelection selection) {
     return new CommissionCommand.AppointReviewer(
         selection.review().id(),
         selection.sequence(),
+        CandidateForm.EMAIL.find(data),
         reason().find(data),
         policyAnswers(questions(), data).values(),
         handOver);
@@ -91,6 +93,7 @@ record AppointReviewerForm(ReviewerSelection selection) {
             selection.frame(),
             candidate().name(),
             candidate().quote().displayText(),
+            candidate().address().isEmpty(),
             unmetCriteria(),
             needsReason(),
             questions().stream()

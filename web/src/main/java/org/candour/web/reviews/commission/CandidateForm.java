@@ -31,7 +31,7 @@ import org.candour.web.common.form.Question;
 record CandidateForm(ReviewerSelection selection) {
   private static final Control<String> NAME =
       required(question(CommissionEvent.NAME, "Name", FieldKind.TEXT)).map(Value::displayText);
-  private static final Control<String> EMAIL =
+  static final Control<String> EMAIL =
       optional(question(CommissionEvent.ADDRESS, "Email address", FieldKind.TEXT))
           .map(Value::displayText);
   private static final Control<Long> QUOTE = amount("Quote");
