@@ -552,6 +552,21 @@ examples:
     when: { sign off: the report, without: agencies-missing }
     then: { refused: [KE-L-06] }
 
+  report-explains-an-empty-seat:
+    name: The report says why a safeguarding partner was not at the meeting
+    rules: [KE-L-06]
+    from: to-decide
+    given: [{ decide: decision, option: none, present: [director-integrated, detective-superintendent] }]
+    when: { sign off: the report, without: agencies-missing }
+    then: { refused: [KE-L-06] }
+
+  report-has-no-absence-to-explain:
+    name: The report need not explain an absence if all three partners met and no summary is outstanding
+    rules: [KE-L-06]
+    from: to-decide
+    given: [{ decide: decision, option: none, present: [director-integrated, detective-superintendent, designated-nurse] }]
+    when: { sign off: the report, without: agencies-missing }
+
   not-sent-before-decided:
     name: Nothing is sent to the national Panel before the group has decided
     rules: [KE-I-02]

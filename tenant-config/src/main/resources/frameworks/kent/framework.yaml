@@ -706,7 +706,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
-        guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing."]
+        guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing.", "If you replace the reviewer of a practice review, notify the national Panel."]
         appoints: independent-reviewer
         phase: Local review, commissioning
         stage: Review
@@ -1317,7 +1317,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
-        guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing."]
+        guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing.", "If you replace the reviewer of a practice review, notify the national Panel."]
         appoints: independent-reviewer
         phase: Local review, commissioning
         stage: Review

@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Prefill;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
@@ -128,7 +129,19 @@ public record ReportContent(
         .filter(question -> question.concerns(step.outcome().orElse(""), answers.facts()))
         .filter(
             question ->
-                !question.prefill().equals(Optional.of(Prefill.ABSENT_AGENCIES)) || lacksReturn());
+                !question.prefill().equals(Optional.of(Prefill.ABSENT_AGENCIES))
+                    || lacksReturn()
+                    || answers.meetings(step).anyMatch(this::lacksAgency));
+  }
+
+  /** Whether an agency's own seat was empty, unless that seat neither counts nor votes. */
+  private boolean lacksAgency(Sitting meeting) {
+    List<String> taken =
+        meeting.present().stream().flatMap(attendee -> attendee.seat().stream()).toList();
+    return Stream.ofNullable(answers.framework().bodies().get(meeting.body()))
+        .flatMap(constitution -> constitution.body().seatsFor(answers.facts()).stream())
+        .filter(seat -> seat.agency().isPresent() && seat.countsOrVotes())
+        .anyMatch(seat -> !taken.contains(seat.id()));
   }
 
   private boolean lacksReturn() {

@@ -12,6 +12,8 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
@@ -142,6 +144,16 @@ public record ReviewAnswers(
   /** Returns the entry that completed a step. */
   public Optional<KnownEntry> completion(StepStatus step) {
     return step.sequence().flatMap(journal::find).filter(KnownEntry::isActive);
+  }
+
+  /** Returns the meetings that considered a step, including any that could not agree. */
+  public Stream<Sitting> meetings(StepStatus step) {
+    ReviewStepKey key = new ReviewStepKey(review.review(), step.step().id());
+    return journal
+        .active()
+        .map(KnownEntry::event)
+        .filter(event -> ReviewStepKey.from(event).equals(Optional.of(key)))
+        .flatMap(event -> event.basedOnSitting().stream());
   }
 
   /** A lone referral needs no name. */

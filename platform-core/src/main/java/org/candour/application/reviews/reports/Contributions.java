@@ -74,7 +74,8 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
       }
     }
     for (Sitting meeting :
-        Stream.concat(steps.stream().flatMap(record::meetings), current.stream()).toList()) {
+        Stream.concat(steps.stream().flatMap(record.answers()::meetings), current.stream())
+            .toList()) {
       for (Attendee attendee : meeting.present()) {
         boolean chaired = meeting.chair().equals(Optional.of(attendee.person()));
         attendee

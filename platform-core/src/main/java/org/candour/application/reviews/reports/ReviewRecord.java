@@ -16,7 +16,6 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -184,16 +183,6 @@ public final class ReviewRecord {
         ? table.rows().stream()
             .map(row -> new ChronologyEvent("", chronology.source(), chronology.field(), row))
         : Stream.empty();
-  }
-
-  /** Returns the meetings that considered a step, including any that could not agree. */
-  Stream<Sitting> meetings(StepStatus step) {
-    ReviewStepKey key = new ReviewStepKey(review.review(), step.step().id());
-    return journal
-        .active()
-        .map(KnownEntry::event)
-        .filter(event -> ReviewStepKey.from(event).equals(Optional.of(key)))
-        .flatMap(event -> event.basedOnSitting().stream());
   }
 
   /** Returns the stages of the disagreement that a step is in, or that its decision settled. */
