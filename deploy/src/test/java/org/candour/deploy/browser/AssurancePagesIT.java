@@ -32,11 +32,11 @@ class AssurancePagesIT extends AbstractPageSweep {
   void scrutineers_home_and_worksheet() {
     BrowserUser user = signedIn("mk-together", "Imran Qureshi");
     check("/scrutiny");
-    for (String name : List.of("home", "late", "concerns", "audits", "recommendations", "diary")) {
+    for (String name : List.of("home", "late", "audits", "recommendations", "diary")) {
       check("/scrutiny/" + name);
     }
     user.open("/scrutiny/audits");
-    check(page.locator("main tbody th a").first().getAttribute("href"));
+    check(page.locator("main tbody th a[href*=mk-together]").first().getAttribute("href"));
     check(page.locator("main a[href*='/worksheets/']").first().getAttribute("href"));
   }
 

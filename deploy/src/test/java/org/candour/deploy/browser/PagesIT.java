@@ -41,8 +41,7 @@ class PagesIT extends AbstractPageSweep {
           "/history/import/actions",
           "/history/removal",
           "/policy",
-          "/scrutiny",
-          "/scrutiny/audits");
+          "/scrutiny");
 
   private static final List<String> OF_A_CASE =
       List.of(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A scrutineer on the pages")
 @Tag("long")
 class ScrutinyIT extends BrowserTest {
-  private static final String CASES = "tbody th a";
+  private static final String AUDITS = "tbody th a[href*=mk-together]";
 
   @Test
   void challenges_a_section_and_its_author_answers_in_the_editor() {
@@ -56,7 +56,7 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser user = new BrowserUser(page, "mk-together");
     user.signInAs("Imran Qureshi");
     user.open("/scrutiny/audits");
-    page.locator(CASES).first().click();
+    page.locator(AUDITS).first().click();
     page.getByText("Open your draft report").click();
     user.press("5. Conclusions");
     user.answer("text", "Decisions were sound.");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.DemoScriptRunner.requireSuccess;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -41,11 +42,14 @@ import org.candour.application.common.command.ScrutinyAuditCommand.SaveWorksheet
 import org.candour.application.common.command.ScrutinyAuditCommand.SubmitScrutinyReport;
 import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
@@ -54,11 +58,14 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent.DiaryKind;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.SamplingFrame;
@@ -316,6 +323,112 @@ class ScrutinyAuditTest {
     assertThat(audits.report(GRACE, audit).orElseThrow().sections().toString())
         .contains("1 left out", "Same decision reached blind", "Themes recur.", "Zanzibar")
         .doesNotContain(references(work));
+    assertThat(audits.report(GRACE, audit).orElseThrow().document().toString())
+        .contains(
+            "covered %d of %d cases in the sample, with 1 left out, because"
+                .formatted(size - 1, size));
+  }
+
+  /**
+   * Counts from the cases' own steps and the answers given here, once the undecided are overdue.
+   */
+  @Test
+  @Tag("long")
+  void prints_only_figures_that_match_a_recount() throws Exception {
+    copy("mk-together");
+    demo.advance(Duration.ofDays(104));
+    String audit = begin(IMRAN, "thematic-scrutiny");
+    SamplingFrame frame = new SamplingFrame(RECENT.from(), TODAY, Optional.of("rapid review"));
+    List<String> drawn =
+        references(work(IMRAN, audit, new TakeScrutinySample(frame, 50, "1", true)));
+    int tookPart = 0;
+    for (int position = 1; position <= 3; position++) {
+      String reference = drawn.get(position - 1);
+      tookPart += tookPart(reference) ? 1 : 0;
+      String outcome = decision(firstReview(reference)).orElseThrow();
+      boolean agrees = position == 1;
+      Optional<String> own =
+          audits.worksheet(IMRAN, audit, position).orElseThrow().options().stream()
+              .map(option -> option.id())
+              .filter(id -> id.equals(outcome) == agrees)
+              .findFirst();
+      work(IMRAN, audit, new RecordOwnDecision(position, own, "Invented."));
+      work(
+          IMRAN,
+          audit,
+          new SaveWorksheet(
+              position,
+              Map.of(
+                  ScrutinyRules.VERDICT_ID,
+                  new Value.Choice(List.of("agree", "partly", "disagree").get(position - 1)),
+                  "theme-seen-before",
+                  new Value.YesNo(agrees),
+                  "learning-acted-on",
+                  new Value.YesNo(true))));
+    }
+    work(IMRAN, audit, new SaveScrutinyReport("", "", List.of("Ask housing."), 0));
+    List<ReviewStatus> referred =
+        casework.lists().cases(GRACE, "MK-", 1).rows().stream()
+            .map(row -> firstReview(row.reference()))
+            .filter(review -> review.type().concept().equals("rapid review"))
+            .toList();
+    long decided = referred.stream().filter(review -> decision(review).isPresent()).count();
+    long onTime = referred.stream().filter(ScrutinyAuditTest::sentItsOutcomeInTime).count();
+
+    List<SectionedDocument.Section> report = audits.report(IMRAN, audit).orElseThrow().outline();
+
+    assertThat(referred).hasSizeGreaterThan(drawn.size());
+    assertThat(report.get(0).passages().stream().flatMap(PlainPassages::texts))
+        .containsExactly(
+            String.join(
+                " ",
+                "The auditor fully agreed with the decision in 1 of 3 cases, partly agreed in 1 and disagreed in 1.",
+                "The sample was %d of the %d decided cases that the auditor could read, chosen at random."
+                    .formatted(decided, decided),
+                "The audit covered 3 of %d cases in the sample.".formatted(decided),
+                "Without seeing the outcome, the auditor reached the same decision in 1 of 3 cases.",
+                "Among all those referred in the period, whether sampled or not,",
+                "%d of %d rapid reviews were completed within 15 working days."
+                    .formatted(onTime, referred.size()),
+                "The report makes 1 recommendation."));
+    assertThat(((Passage.Table) report.get(2).passages().get(0)).rows())
+        .containsExactly(
+            List.of("Referrals received", "10 June 2023 to 10 June 2026"),
+            List.of("Type of review", "Rapid review"),
+            List.of("Cases in which the auditor had taken part", tookPart + " of 3"),
+            List.of("Has an earlier review found the same theme?", "No: 2. Yes: 1"),
+            List.of("Has the learning from this case been acted on?", "Yes: 3"));
+    assertThat(casework.comparisons().timeliness(GRACE)).isEmpty();
+    assertThat(casework.comparisons().timeliness(IMRAN).orElseThrow().figure())
+        .as("on Home")
+        .isEqualTo(onTime + " of " + referred.size());
+  }
+
+  private ReviewStatus firstReview(String reference) {
+    return casework.cases().view(GRACE, reference).orElseThrow().assessment().reviews().get(0);
+  }
+
+  private boolean tookPart(String reference) {
+    return firstReview(reference).step("scrutineer").orElseThrow().met().isPresent();
+  }
+
+  /** The panel's recommendation stands once the scrutineer has answered it. */
+  private static Optional<String> decision(ReviewStatus review) {
+    return review
+        .step("scrutineer")
+        .flatMap(StepStatus::met)
+        .flatMap(answered -> review.step("recommendation"))
+        .flatMap(StepStatus::outcome);
+  }
+
+  private static boolean sentItsOutcomeInTime(ReviewStatus review) {
+    return review
+        .step("national-panel-outcome")
+        .or(() -> review.step("outcome-to-review-group"))
+        .orElseThrow()
+        .due()
+        .stream()
+        .anyMatch(due -> due.state() == StepDeadline.State.MET);
   }
 
   @Test

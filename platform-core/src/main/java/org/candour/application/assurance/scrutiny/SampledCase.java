@@ -126,10 +126,6 @@ record SampledCase(
         .toList();
   }
 
-  boolean wasLate() {
-    return deadlines().stream().anyMatch(due -> due.state() == StepDeadline.State.MET_LATE);
-  }
-
   /**
    * Whether the auditor wrote in the review, attended a decision, or had a response recorded for
    * them.

@@ -270,13 +270,19 @@ public record ScrutinyReport(
                     .orElse("There were no decided reviews to audit.")),
             Optional.of(SamplingFrame.NOT_AUDITABLE).filter(note -> verdicts().isEmpty()),
             share(WorksheetTotals.AUDITED)
-                .map(share -> "The audit covered " + share + " in the sample."),
-            share(WorksheetTotals.ON_TIME)
+                .map(share -> "The audit covered " + share + " in the sample" + leftOut() + "."),
+            share(WorksheetTotals.DECIDED_ON_TIME)
                 .map(share -> "The decision was made on time in " + share + "."),
             share(WorksheetTotals.SAME_BLIND)
                 .map(
                     share ->
                         "Without seeing the outcome, the auditor reached the same decision in "
+                            + share
+                            + "."),
+            total(WorksheetTotals.TIMELINESS)
+                .map(
+                    share ->
+                        "Among all those referred in the period, whether sampled or not, "
                             + share
                             + "."),
             Optional.of(
@@ -287,6 +293,12 @@ public record ScrutinyReport(
                     + "."))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the note that follows the number of cases audited, as a clause. It may be empty. */
+  private String leftOut() {
+    String[] parts = total(WorksheetTotals.AUDITED).orElse("").split("\\. ", 2);
+    return parts.length == 1 ? "" : ", with " + parts[1];
   }
 
   /** Empty if no case was audited, or the report was submitted without these totals. */
@@ -340,7 +352,10 @@ public record ScrutinyReport(
     return new Passage.Table(
         section.heading(),
         List.of("Measure", "Result"),
-        section.lines().stream().map(line -> List.of(line.label(), line.text())).toList());
+        section.lines().stream()
+            .filter(line -> !WorksheetTotals.SUMMARISED.contains(line.label()))
+            .map(line -> List.of(line.label(), line.text()))
+            .toList());
   }
 
   private static List<Passage> asParagraphs(Section section) {

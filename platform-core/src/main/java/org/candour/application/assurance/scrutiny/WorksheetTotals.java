@@ -4,9 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.application.common.command.InclusiveDateRange;
+import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.ComparisonService;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -26,7 +31,22 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
   static final String PARTLY_AGREED = "Decisions that the auditor partly agreed with";
   static final String DISAGREED = "Decisions that the auditor disagreed with";
   static final String SAME_BLIND = "Same decision reached blind";
-  static final String ON_TIME = "Decided within the time limit";
+  static final String TIMELINESS = "Timeliness of all referrals in the period";
+
+  /** Only reports that an earlier release submitted have this total. */
+  static final String DECIDED_ON_TIME = "Decided within the time limit";
+
+  /** The totals that the summary states, and that the table therefore leaves out. */
+  static final Set<String> SUMMARISED =
+      Set.of(
+          SAMPLE,
+          AUDITED,
+          AGREED,
+          PARTLY_AGREED,
+          DISAGREED,
+          SAME_BLIND,
+          TIMELINESS,
+          DECIDED_ON_TIME);
 
   List<Section.Line> lines() {
     ScrutinyAuditEvent.ScrutinySampleTaken sample = work.sample();
@@ -34,6 +54,7 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
     lines.add(
         new Section.Line(
             "Type of review", sample.concept().map(Sentence::capitalise).orElse("All types")));
+    timeliness().ifPresent(share -> lines.add(new Section.Line(TIMELINESS, share.sentence())));
     if (sample.drawn().isEmpty()) {
       lines.add(new Section.Line(SAMPLE, "There were no decided reviews to audit."));
       return lines;
@@ -72,11 +93,6 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
         SAME_BLIND,
         done.stream().filter(sampled -> sampled.ownOption().isPresent()).toList(),
         sampled -> sampled.ownOption().equals(sampled.decision().status().outcome()));
-    addShare(
-        lines,
-        ON_TIME,
-        done.stream().filter(sampled -> !sampled.deadlines().isEmpty()).toList(),
-        sampled -> !sampled.wasLate());
     for (PathwayQuestion question : ScrutinyRules.of(type).questions()) {
       Field field = question.field();
       if (!done.isEmpty()
@@ -85,6 +101,17 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
       }
     }
     return lines;
+  }
+
+  /**
+   * Applies the board's measure to every referral, because a review that is stuck is never sampled.
+   */
+  private Optional<PolicyWords.Share> timeliness() {
+    ScrutinyAuditEvent.ScrutinySampleTaken sample = work.sample();
+    return ComparisonService.timeliness(
+        audit.request(),
+        new InclusiveDateRange(sample.from(), sample.to()),
+        sample.concept().orElse(Comparison.ALL_TYPES));
   }
 
   private static Predicate<SampledCase> verdict(String option) {

@@ -2,6 +2,7 @@ package org.candour.application.reporting.comparison;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,6 +35,11 @@ public record Comparison(
 
   public static final String ALL_TYPES = "all";
 
+  /** What pages and downloads show. Only the API counts every step's missed deadlines. */
+  public static final List<Measure> MEASURES =
+      List.copyOf(
+          EnumSet.complementOf(EnumSet.of(Measure.DEADLINE_MISSED, Measure.DEADLINE_OVERDUE)));
+
   /**
    * What the reader asked for, as typed: see {@link Years#parse}. An empty type is the one for
    * which most policies classify outcomes.
@@ -49,18 +55,10 @@ public record Comparison(
     return concept.equals(ALL_TYPES) ? "All types of review" : Sentence.capitalise(concept);
   }
 
-  /**
-   * Returns the charts of outcomes, time to decide, full reviews, actions and concerns, in that
-   * order.
-   */
+  /** Returns the charts of outcomes, time to decide, full reviews and actions, in that order. */
   public List<Chart> charts() {
     ComparisonCharts charts = new ComparisonCharts(this);
-    return List.of(
-        charts.outcomes(),
-        charts.decisions(),
-        charts.reports(),
-        charts.actions(),
-        charts.concerns());
+    return List.of(charts.outcomes(), charts.decisions(), charts.reports(), charts.actions());
   }
 
   /** Says why a partnership's figures are missing, or are not those of its own reports. */
@@ -138,8 +136,7 @@ public record Comparison(
             all.outcomes(),
             all.decisions().withoutPlot(),
             all.reports().withoutPlot(),
-            all.actions(),
-            all.concerns())) {
+            all.actions())) {
       if (!chart.rows().isEmpty()) {
         passages.add(new Passage.Chapter(chart.topic().replace(", " + years.label(), ""), true));
         passages.addAll(chart.toPassages());
@@ -157,7 +154,7 @@ public record Comparison(
   /** Defines the measures that these charts show. */
   public String definitions(List<Chart> charts) {
     return Stream.concat(
-            Stream.of(Measure.values())
+            MEASURES.stream()
                 .filter(
                     measure ->
                         charts.stream()

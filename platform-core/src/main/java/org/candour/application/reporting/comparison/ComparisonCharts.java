@@ -11,17 +11,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.document.write.chart.BarGrid;
 import org.candour.document.write.chart.Chart;
-import org.candour.document.write.chart.DotPlot;
 import org.candour.document.write.chart.LegendEntry;
 import org.candour.document.write.chart.Plot;
 import org.candour.document.write.chart.StackedBars;
 import org.candour.document.write.chart.Tone;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.engine.scrutiny.ReviewFigures.Concern;
 
 /** Draws a comparison. Each headline is a fixed sentence, filled from the figures. */
 record ComparisonCharts(Comparison comparison) {
@@ -185,7 +182,7 @@ record ComparisonCharts(Comparison comparison) {
     return headline;
   }
 
-  /** Types of review have different limits, so only one type is plotted against its limit. */
+  /** Types of review have different limits, so a limit is given only for one type. */
   Chart decisions() {
     String name = "Time to decide";
     if (hasNo(Measure.ON_TIME, Measure.LATE)) {
@@ -208,21 +205,14 @@ record ComparisonCharts(Comparison comparison) {
     return chart(
         name,
         highest(each -> (double) each.count(Measure.LATE) / Math.max(1, measured(each)))
-            .map(
+            .flatMap(
                 each ->
-                    each.shortName()
-                        + " missed its own limit in "
-                        + each.count(Measure.LATE)
-                        + " of "
-                        + PolicyWords.count(new PolicyWords(each.figures()).measured()))
+                    each.timeliness()
+                        .map(share -> "In " + each.shortName() + ", " + share.sentence()))
             .orElse("No referral missed its limit"),
         Optional.of(
-            isOfOneType()
-                ? dots()
-                : shares(
-                    List.of(Measure.ON_TIME, Measure.LATE),
-                    List.of(Tone.SKY, Tone.RED),
-                    "referral")),
+            shares(
+                List.of(Measure.ON_TIME, Measure.LATE), List.of(Tone.SKY, Tone.RED), "referral")),
         columns,
         "");
   }
@@ -240,41 +230,6 @@ record ComparisonCharts(Comparison comparison) {
 
   private static int measured(PartnershipFigures figures) {
     return figures.count(Measure.ON_TIME) + figures.count(Measure.LATE);
-  }
-
-  private Plot dots() {
-    List<String> units =
-        all().stream()
-            .flatMap(each -> each.limit().stream())
-            .map(PartnershipFigures.Limit::unit)
-            .distinct()
-            .toList();
-    return new DotPlot(
-        all().stream().map(ComparisonCharts::lane).toList(),
-        units.size() == 1
-            ? Sentence.capitalise(units.get(0)) + " taken, for completed work"
-            : "Time taken, in the units of each limit");
-  }
-
-  private static DotPlot.Lane lane(PartnershipFigures figures) {
-    Optional<PartnershipFigures.Limit> own = figures.limit();
-    return new DotPlot.Lane(
-        figures.shortName(),
-        measured(figures) == 0
-            ? "None measured"
-            : figures.count(Measure.ON_TIME) + " of " + measured(figures) + " on time",
-        own.stream().mapToInt(PartnershipFigures.Limit::length).findFirst(),
-        own.map(limit -> "Limit: " + limit.length())
-            .orElse(figures.count(Measure.REFERRALS) == 0 ? "No referrals" : "Limit not set"),
-        figures
-            .limits(Measure.ON_TIME, Measure.LATE)
-            .flatMap(
-                limit ->
-                    limit
-                        .met()
-                        .map(met -> new DotPlot.Dot(met.used(), met.day().isAfter(limit.due())))
-                        .stream())
-            .toList());
   }
 
   private Plot shares(List<Measure> measures, List<Tone> tones, String noun) {
@@ -385,27 +340,5 @@ record ComparisonCharts(Comparison comparison) {
         Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),
         "");
-  }
-
-  /** Only concerns that were found have a column. */
-  Chart concerns() {
-    String name = "Concerns in live cases";
-    String note = "These cover every step’s deadline, but not imported history.";
-    List<Measure> found =
-        Stream.of(Concern.values()).map(Measure::of).filter(measure -> !hasNo(measure)).toList();
-    return found.stream()
-        .max(Comparator.comparingInt(comparison::total))
-        .map(
-            commonest ->
-                chart(
-                    name,
-                    "The commonest concern in live cases is "
-                        + Sentence.uncapitalise(commonest.label())
-                        + ", in "
-                        + Plural.count(comparison.total(commonest), "referral"),
-                    Optional.empty(),
-                    found.stream().map(Column::of).toList(),
-                    note))
-        .orElse(Chart.empty(topic(name), "No concerns were recorded", note));
   }
 }

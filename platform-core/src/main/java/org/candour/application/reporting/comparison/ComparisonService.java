@@ -17,6 +17,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
@@ -51,6 +52,28 @@ public record ComparisonService(QueryRunner queries) {
   public Optional<Comparison> compare(TenantUser user, Comparison.Choice choice) {
     return compare(
         callers(List.of(user), caller -> caller.scrutinises() || caller.inBusinessUnit()), choice);
+  }
+
+  /**
+   * Returns the board's measure for the last 12 months, to a person who scrutinises the
+   * partnership.
+   */
+  public Optional<PolicyWords.Share> timeliness(TenantUser user) {
+    ReportPeriod year = ReportPeriod.yearTo(LondonTime.dayOf(queries.now()));
+    return read(callers(List.of(user), Caller::scrutinises), year.first(), year)
+        .findFirst()
+        .flatMap(PartnershipFigures::timeliness);
+  }
+
+  /**
+   * Returns the board's measure for the referrals of a type that were received between two dates.
+   */
+  public static Optional<PolicyWords.Share> timeliness(
+      RequestContext request, InclusiveDateRange received, String concept) {
+    return read(request, received.from(), ALL_TIME)
+        .ofType(concept)
+        .only(review -> received.covers(review.received()))
+        .timeliness();
   }
 
   private Optional<Comparison> compare(List<Caller> callers, Comparison.Choice choice) {

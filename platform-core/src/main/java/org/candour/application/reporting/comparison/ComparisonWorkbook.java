@@ -45,7 +45,7 @@ record ComparisonWorkbook(Comparison comparison, Measure listed)
   private void totals(SpreadsheetWriter.Sheet sheet) throws IOException {
     String type = Comparison.typeLabel(comparison.concept());
     for (PartnershipFigures figures : comparison.partnerships()) {
-      for (Measure measure : Measure.values()) {
+      for (Measure measure : Comparison.MEASURES) {
         if (figures.shows(measure)) {
           sheet.row(
               figures.name(), type, measure.label(), figures.count(measure), measure.definition());

@@ -16,11 +16,11 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
-import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
@@ -207,16 +207,16 @@ public record PartnershipFigures(
             .toList());
   }
 
-  /** Returns the limits of the referrals that any of these measures counts. */
-  Stream<FirstLimit> limits(Measure... measures) {
-    return Stream.of(measures)
-        .flatMap(measure -> rows(measure).stream())
-        .flatMap(row -> row.review().limit().stream());
+  /** Returns the board's measure; empty if no time limit was met or missed. */
+  Optional<PolicyWords.Share> timeliness() {
+    return new PolicyWords(figures).timeliness();
   }
 
   /** Returns the commonest limit, since a single review may have had an extension. */
   public Optional<Limit> limit() {
-    return limits(Measure.REFERRALS, Measure.ON_TIME, Measure.LATE)
+    return Stream.of(Measure.REFERRALS, Measure.ON_TIME, Measure.LATE)
+        .flatMap(measure -> rows(measure).stream())
+        .flatMap(row -> row.review().limit().stream())
         .map(
             limit ->
                 new Limit(

@@ -16,6 +16,7 @@ import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.write.chart.Chart;
+import org.candour.document.write.chart.StackedBars;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.DueDates;
@@ -129,6 +130,19 @@ class ComparisonTest {
   }
 
   @Test
+  void draw_every_referral_that_was_on_time_or_late() {
+    Chart chart = charts(STANDARD, figures(ROWS, STANDARD, ReviewSummaries.Access.OPEN)).get(1);
+
+    assertThat(chart.plot().orElseThrow())
+        .isInstanceOfSatisfying(
+            StackedBars.class,
+            plot ->
+                assertThat(plot.bars().get(0).parts())
+                    .map(StackedBars.Part::text)
+                    .containsExactly("9", "7"));
+  }
+
+  @Test
   void name_a_partnership_that_differs() {
     assertThat(
             charts(
@@ -138,7 +152,8 @@ class ComparisonTest {
         .map(Chart::headline)
         .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
         .anyMatch(
-            headline -> headline.endsWith("missed its own limit in 7 of 16 “Rapid” referrals"))
+            headline ->
+                headline.endsWith(", 9 of 16 “Rapid” referrals were considered within 15 days"))
         .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 overdue in all"));
   }
 

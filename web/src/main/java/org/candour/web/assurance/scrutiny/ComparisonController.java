@@ -11,7 +11,6 @@ import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
-import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.late.LateListService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
@@ -49,7 +48,7 @@ public class ComparisonController extends AbstractComparisonController {
     if (!comparisonService.isScrutineer(account())) {
       throw new NotFoundException();
     }
-    return PageResponses.redirectTo(ScrutineerMenu.COMPARE + chosenQuery() + "#concerns");
+    return PageResponses.redirectTo("/scrutiny/late");
   }
 
   @GET
@@ -74,17 +73,13 @@ public class ComparisonController extends AbstractComparisonController {
   @Path("home")
   public Response home() {
     List<ScrutinyWorkspace> workspaces = workspaces();
-    Comparison comparison =
-        comparisonService
-            .compare(account(), Comparison.Choice.of(""))
-            .orElseThrow(NotFoundException::new);
     ScrutinyHomePage page =
         ScrutinyHomePage.of(
             workspaces,
             workspaces.stream()
                 .flatMap(each -> lateListService.counts(each.caller().user()).stream())
                 .toList(),
-            ComparisonPage.of(comparison),
+            comparisonService::timeliness,
             today());
     return PageResponses.show(
         "scrutiny/home.vm", WorkspaceUrls.page(ScrutineerMenu.HOME, page.heading()), page);
@@ -96,7 +91,7 @@ public class ComparisonController extends AbstractComparisonController {
     return PageResponses.show(
         "scrutiny/audits.vm",
         WorkspaceUrls.page(ScrutineerMenu.AUDITS, "Audits"),
-        ScrutinyAuditListPage.of(workspaces(), List.of(), today()));
+        ScrutinyAuditListPage.of(workspaces(), today()));
   }
 
   @GET
@@ -105,7 +100,7 @@ public class ComparisonController extends AbstractComparisonController {
     return PageResponses.show(
         "scrutiny/recommendations.vm",
         WorkspaceUrls.page(ScrutineerMenu.RECOMMENDATIONS, "Recommendations"),
-        ScrutinyAuditListPage.of(workspaces(), List.of(), today()));
+        ScrutinyAuditListPage.of(workspaces(), today()));
   }
 
   @GET

@@ -22,7 +22,6 @@ import org.candour.web.common.form.FormView;
 
 /** The form on which a scrutineer specifies a sample. */
 public record SampleForm(Framework framework) {
-  static final String CONCEPT = "concept";
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int DEFAULT_SIZE = 10;
   private static final int MIN_SEED = 10_000_000;
@@ -88,7 +87,7 @@ public record SampleForm(Framework framework) {
   }
 
   private Control<String> concept() {
-    return Control.text(CONCEPT)
+    return Control.text("concept")
         .check(concepts()::contains, "Select a type of review from the list");
   }
 

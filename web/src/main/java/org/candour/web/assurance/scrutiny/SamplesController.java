@@ -28,11 +28,11 @@ import org.candour.web.common.PageResponses;
 public class SamplesController extends AbstractController {
   @Inject ScrutinyService scrutinyService;
 
-  /** The list is part of Audits. */
+  /** The list is part of the Scrutiny page. */
   @GET
   public Response list() {
     require(scrutinyService.samples(user()).isPresent());
-    return PageResponses.redirectTo(WorkspaceUrls.audits(caller()) + "#samples");
+    return PageResponses.redirectTo(ScrutinyUrls.reviews(caller()) + "#samples");
   }
 
   /** A form from an earlier release records nothing, because samples are now taken in an audit. */
@@ -53,9 +53,7 @@ public class SamplesController extends AbstractController {
     return PageResponses.show(
         "scrutiny/sample.vm",
         ScrutinyUrls.page(caller, page.title())
-            .withBreadcrumbs(
-                Link.to("Scrutiny", ScrutinyUrls.reviews(caller)),
-                Link.to("Audits", WorkspaceUrls.audits(caller))),
+            .withBreadcrumbs(Link.to("Scrutiny", ScrutinyUrls.reviews(caller))),
         page);
   }
 }

@@ -16,11 +16,11 @@ import java.util.Optional;
 import org.candour.application.assurance.scrutiny.EligibleCases;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
-import org.candour.application.assurance.scrutiny.ScrutinyService;
+import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
-import org.candour.application.reporting.comparison.ComparisonService;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
@@ -41,7 +41,7 @@ import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/** The pages of a scrutineer's audits in one partnership: their list, samples and worksheets. */
+/** The pages of a scrutineer's audits in one partnership: their samples and worksheets. */
 @Path("p/{partnership}/scrutiny/audits")
 @Controller
 @RequestScoped
@@ -51,17 +51,18 @@ public class ScrutinyAuditController extends AbstractController {
   private static final Control<String> CONFLICT = Control.text("reason");
 
   @Inject ScrutinyAuditService audits;
-  @Inject ScrutinyService scrutinyService;
   @Inject PageClock clock;
 
   @GET
   public Response list() {
-    return FormFlow.of(form -> listPage()).show();
+    Caller caller = caller();
+    require(caller.scrutinises() || caller.inBusinessUnit());
+    return PageResponses.redirectTo(WorkspaceUrls.auditList(caller));
   }
 
   @POST
   public Response begin(FormData data) {
-    return FormFlow.of(form -> listPage())
+    return FormFlow.of(form -> refusalPage())
         .submit(
             data,
             options ->
@@ -72,22 +73,18 @@ public class ScrutinyAuditController extends AbstractController {
             audit -> PageResponses.redirectTo(url(audit)));
   }
 
-  private FormPage listPage() {
-    return ScrutinyAuditListPage.inPartnership(
-        audits.workspace(user()).orElseThrow(NotFoundException::new),
-        scrutinyService.samples(user()),
-        today());
+  private FormPage refusalPage() {
+    ScrutinyWorkspace workspace = audits.workspace(user()).orElseThrow(NotFoundException::new);
+    return new FormPage(
+        "scrutiny/audits.vm",
+        WorkspaceUrls.page(workspace.caller(), "Audits"),
+        ScrutinyAuditListPage.of(List.of(workspace), today()));
   }
 
   @GET
   @Path("{reference}")
   public Response audit() {
-    ScrutinyAuditView audit = openAudit();
-    String concept =
-        ComparisonService.concepts(List.of(audit.caller().framework())).stream()
-            .findFirst()
-            .orElse("");
-    return sampleFlow(audit).show(SampleForm.defaults(today()).with(SampleForm.CONCEPT, concept));
+    return sampleFlow(openAudit()).show(SampleForm.defaults(today()));
   }
 
   /** Draws the sample, or only counts the eligible cases. */

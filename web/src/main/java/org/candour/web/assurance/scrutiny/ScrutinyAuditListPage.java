@@ -2,17 +2,14 @@ package org.candour.web.assurance.scrutiny;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
-import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.FormPage;
 
 /** View model of the audits, tasks and recommendations of one or more partnerships. */
-public record ScrutinyAuditListPage(List<Link> tabs, List<Group> groups, List<SampleList> samples) {
+public record ScrutinyAuditListPage(List<Group> groups) {
 
   /** One partnership. */
   public record Group(
@@ -45,29 +42,9 @@ public record ScrutinyAuditListPage(List<Link> tabs, List<Group> groups, List<Sa
     }
   }
 
-  static ScrutinyAuditListPage of(
-      List<ScrutinyWorkspace> workspaces, List<Link> tabs, LocalDate today) {
+  static ScrutinyAuditListPage of(List<ScrutinyWorkspace> workspaces, LocalDate today) {
     return new ScrutinyAuditListPage(
-        tabs, workspaces.stream().map(workspace -> group(workspace, today)).toList(), List.of());
-  }
-
-  /** Returns one partnership's page, with its samples if the reader may see them. */
-  static FormPage inPartnership(
-      ScrutinyWorkspace workspace, Optional<List<SampleView.Row>> samples, LocalDate today) {
-    Caller caller = workspace.caller();
-    return new FormPage(
-        "scrutiny/audits.vm",
-        WorkspaceUrls.page(caller, "Audits"),
-        new ScrutinyAuditListPage(
-            caller.canSeeAccessLog()
-                ? ScrutinyUrls.tabs(caller, WorkspaceUrls.audits(caller))
-                : List.of(),
-            List.of(group(workspace, today)),
-            samples
-                .filter(rows -> !rows.isEmpty())
-                .map(rows -> SampleList.of(rows, caller))
-                .stream()
-                .toList()));
+        workspaces.stream().map(workspace -> group(workspace, today)).toList());
   }
 
   private static Group group(ScrutinyWorkspace workspace, LocalDate today) {

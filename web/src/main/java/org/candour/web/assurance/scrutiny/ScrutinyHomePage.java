@@ -8,20 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.common.Link;
 import org.candour.web.common.PartnershipLinks;
+import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.Urls;
-import org.candour.web.common.charts.ChartCard;
-import org.candour.web.reporting.comparison.ComparisonPage;
 
 /** View model of the scrutineer's home page, with the most urgent partnership first. */
 public record ScrutinyHomePage(
@@ -30,8 +32,6 @@ public record ScrutinyHomePage(
     String urgent,
     String summary,
     List<Card> cards,
-    List<ChartCard> charts,
-    List<String> notes,
     List<Coming> coming) {
 
   private static final int MAX_COMING = 6;
@@ -39,12 +39,14 @@ public record ScrutinyHomePage(
   /**
    * One partnership.
    *
+   * @param timeliness the board's measure, as a sentence; empty if nothing was measured
    * @param progress how far its latest audit has got, as text
    * @param segments whether each case of that audit is done
    * @param pages the partnership's own pages
    */
   public record Card(
       Link partnership,
+      String timeliness,
       Link task,
       String due,
       String colour,
@@ -60,7 +62,7 @@ public record ScrutinyHomePage(
   static ScrutinyHomePage of(
       List<ScrutinyWorkspace> workspaces,
       List<LateCounts> late,
-      ComparisonPage comparison,
+      Function<TenantUser, Optional<PolicyWords.Share>> timeliness,
       LocalDate today) {
     return new ScrutinyHomePage(
         Plural.choose(
@@ -80,9 +82,9 @@ public record ScrutinyHomePage(
             .flatMap(workspace -> casesLeft(workspace).stream())
             .findFirst()
             .orElse("You have no cases waiting to be audited."),
-        workspaces.stream().map(workspace -> card(workspace, today)).toList(),
-        comparison.charts().subList(0, 2),
-        comparison.notes(),
+        workspaces.stream()
+            .map(workspace -> card(workspace, timeliness.apply(workspace.caller().user()), today))
+            .toList(),
         coming(workspaces, today));
   }
 
@@ -115,7 +117,8 @@ public record ScrutinyHomePage(
         .orElse("");
   }
 
-  private static Card card(ScrutinyWorkspace workspace, LocalDate today) {
+  private static Card card(
+      ScrutinyWorkspace workspace, Optional<PolicyWords.Share> timeliness, LocalDate today) {
     Caller caller = workspace.caller();
     Optional<ScrutinyWorkspace.Task> next = workspace.nextTask();
     Optional<ScrutinyAuditView> audit =
@@ -123,8 +126,9 @@ public record ScrutinyHomePage(
     Optional<ScrutinyAuditView.Work> work = audit.flatMap(ScrutinyAuditView::work);
     return new Card(
         Link.to(name(workspace), WorkspaceUrls.base(caller) + "/work"),
+        timeliness.map(share -> "In the last 12 months, " + share.sentence() + ".").orElse(""),
         next.map(task -> Link.to(task.name(), WorkspaceUrls.task(caller, task)))
-            .orElse(Link.to("View audits", WorkspaceUrls.audits(caller))),
+            .orElse(Link.to("View audits", ScrutineerMenu.AUDITS)),
         next.map(task -> due(task, today)).orElse("Nothing due"),
         next.map(task -> colour(task, today)).orElse("grey"),
         work.map(ScrutinyAuditView.Work::progress)

@@ -1,11 +1,14 @@
 package org.candour.web.assurance.scrutiny;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.http.RateLimit;
@@ -13,11 +16,12 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.PageResponses;
 import org.candour.web.reporting.comparison.AbstractComparisonController;
 
-/** Lists the reviews behind a partnership's figures. */
+/** Lists the reviews behind a partnership's figures, and the samples drawn from them. */
 @Path("p/{partnership}/scrutiny")
 @Controller
 @RequestScoped
 public class ScrutinyReviewsController extends AbstractComparisonController {
+  @Inject ScrutinyService scrutinyService;
 
   @GET
   @RateLimited(RateLimit.COMPARISON)
@@ -26,7 +30,10 @@ public class ScrutinyReviewsController extends AbstractComparisonController {
     return PageResponses.show(
         "scrutiny/reviews.vm",
         ScrutinyUrls.page(caller, "Scrutiny"),
-        ScrutinyReviewsPage.of(ofThisPartnership(), chosenMeasure()));
+        ScrutinyReviewsPage.of(
+            ofThisPartnership(),
+            chosenMeasure(),
+            scrutinyService.samples(user()).orElse(List.of())));
   }
 
   @GET
@@ -39,6 +46,6 @@ public class ScrutinyReviewsController extends AbstractComparisonController {
     return PageResponses.redirectTo(
         ScrutinyUrls.reviews(caller)
             + chosenQuery()
-            + (chosenMeasure() == Measure.DEADLINE_MISSED ? "&measure=late" : ""));
+            + (chosenMeasure() == Measure.LATE ? "&measure=late" : ""));
   }
 }

@@ -2,6 +2,7 @@ package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
@@ -34,12 +35,14 @@ public record ScrutinyReviewsPage(
     String definition,
     List<Row> rows,
     String unlisted,
-    String spreadsheetUrl) {
+    String spreadsheetUrl,
+    SampleList samples) {
 
   public record Row(
       Link review, String detail, String outcome, String timing, List<String> concerns) {}
 
-  static ScrutinyReviewsPage of(Comparison comparison, Measure measure) {
+  static ScrutinyReviewsPage of(
+      Comparison comparison, Measure measure, List<SampleView.Row> samples) {
     PartnershipFigures figures = comparison.partnerships().get(0);
     Caller caller = figures.caller();
     String address = ScrutinyUrls.reviews(caller);
@@ -47,10 +50,10 @@ public record ScrutinyReviewsPage(
     List<Row> rows = figures.listed(measure).stream().map(row -> row(figures, row)).toList();
     int unlisted = figures.count(measure) - rows.size();
     return new ScrutinyReviewsPage(
-        figures.canOpenScrutinyPages() ? ScrutinyUrls.tabs(caller, address) : List.of(),
+        figures.canOpenScrutinyPages() ? ScrutinyUrls.tabs(caller) : List.of(),
         address,
         filter,
-        Stream.of(Measure.values())
+        Comparison.MEASURES.stream()
             .filter(figures::shows)
             .map(
                 each ->
@@ -64,7 +67,8 @@ public record ScrutinyReviewsPage(
         figures.shows(measure) ? measure.definition() : Measure.HIDDEN_WHILE_BLIND,
         rows,
         unlisted == 0 ? "" : "The total includes " + unlisted + " that you cannot open.",
-        ScrutinyUrls.figures(caller) + filter.queryFor(measure));
+        ScrutinyUrls.figures(caller) + filter.queryFor(measure),
+        SampleList.of(samples, caller));
   }
 
   private static String label(Measure measure) {
@@ -125,6 +129,7 @@ public record ScrutinyReviewsPage(
 
   private static List<String> concerns(ReviewFigures conduct) {
     return Stream.of(Concern.values())
+        .filter(concern -> Comparison.MEASURES.contains(Measure.of(concern)))
         .filter(concern -> conduct.count(concern) > 0)
         .map(concern -> Measure.of(concern).label() + ": " + conduct.count(concern))
         .toList();

@@ -35,12 +35,10 @@ final class ScrutinyUrls {
     return Page.of(caller, MenuSection.SCRUTINY, title);
   }
 
-  /** Returns the tabs, with the given one active. */
-  static List<Link> tabs(Caller caller, String activeTab) {
+  static List<Link> tabs(Caller caller) {
     return List.of(
-        new Link("Reviews", reviews(caller), activeTab.equals(reviews(caller))),
-        new Link(
-            "Audits", WorkspaceUrls.audits(caller), activeTab.equals(WorkspaceUrls.audits(caller))),
+        new Link("Reviews", reviews(caller), true),
+        Link.to("Audits", WorkspaceUrls.auditList(caller)),
         Link.to(
             "Declined referrals",
             Urls.of("p", caller.user().partnership().value(), "referrals") + "?show=declined"),

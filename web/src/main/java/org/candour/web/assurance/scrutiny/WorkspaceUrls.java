@@ -46,6 +46,11 @@ public final class WorkspaceUrls {
     return Urls.of("p", caller.user().partnership().value());
   }
 
+  /** The business unit finds audits among the partnership's other business. */
+  static String auditList(Caller caller) {
+    return caller.scrutinises() ? ScrutineerMenu.AUDITS : base(caller) + "/business";
+  }
+
   static String audits(Caller caller) {
     return base(caller) + ScrutineerMenu.AUDITS;
   }
@@ -60,7 +65,7 @@ public final class WorkspaceUrls {
 
   static String task(Caller caller, ScrutinyWorkspace.Task task) {
     return switch (task.kind()) {
-      case BEGIN_AUDIT -> audits(caller);
+      case BEGIN_AUDIT -> ScrutineerMenu.AUDITS;
       case AUDIT -> audit(caller, task.target());
       case DIARY -> diary(caller);
       case DUTY -> base(caller) + Urls.of("duties", task.target());

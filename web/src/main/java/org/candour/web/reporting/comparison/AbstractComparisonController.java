@@ -70,7 +70,10 @@ public abstract class AbstractComparisonController extends AbstractController {
     return ComparisonFilter.queryOf(choice());
   }
 
-  /** Returns the measure whose rows are listed. */
+  /**
+   * Returns the measure whose rows are listed. Older links to missed deadlines list the late
+   * referrals.
+   */
   protected Measure chosenMeasure() {
     return Stream.concat(
             Stream.of(Measure.values()).filter(each -> ComparisonFilter.code(each).equals(measure)),
@@ -78,6 +81,7 @@ public abstract class AbstractComparisonController extends AbstractController {
                 .filter(each -> ComparisonFilter.code(each).equals(show))
                 .map(Measure::of))
         .findFirst()
+        .map(chosen -> Comparison.MEASURES.contains(chosen) ? chosen : Measure.LATE)
         .orElse(Measure.REFERRALS);
   }
 }

@@ -15,7 +15,6 @@ import org.candour.web.common.charts.ChartCard;
 public record ComparisonPage(
     ComparisonFilter filter,
     List<ChartCard> charts,
-    ChartCard concerns,
     List<String> notes,
     String definitions,
     List<Link> lists) {
@@ -30,7 +29,7 @@ public record ComparisonPage(
             .map(
                 each ->
                     Link.to(
-                        "See the late decisions in " + each.name(),
+                        "See the late referrals in " + each.name(),
                         listUrl(each) + filter.queryFor(Measure.LATE)))
             .stream()
             .toArray(Link[]::new);
@@ -41,7 +40,6 @@ public record ComparisonPage(
             ChartCard.of(charts.get(1), late),
             ChartCard.of(charts.get(2)),
             ChartCard.of(charts.get(3))),
-        ChartCard.of(charts.get(4)),
         comparison.notes(),
         comparison.definitions(charts),
         comparison.partnerships().stream()

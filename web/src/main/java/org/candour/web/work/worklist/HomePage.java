@@ -12,6 +12,7 @@ import org.candour.web.cases.CaseDates;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.PartnershipLinks;
+import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.Urls;
 
 /**
@@ -147,7 +148,7 @@ public record HomePage(
           List.of(
               telephone,
               policy,
-              new FirstStep("Choose a sample of cases", base + "/scrutiny/audits", " to review."));
+              new FirstStep("Choose a sample of cases", ScrutineerMenu.AUDITS, " to review."));
       case CHAIR, MEMBER ->
           List.of(
               telephone,

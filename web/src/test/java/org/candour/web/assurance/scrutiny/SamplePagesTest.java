@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -127,10 +128,9 @@ class SamplePagesTest {
         .flow(
             form ->
                 new FormPage(
-                    "scrutiny/audits.vm",
+                    "scrutiny/samples.vm",
                     ScrutinyUrls.page(caller, "Samples"),
-                    new ScrutinyAuditListPage(
-                        List.of(), List.of(), List.of(SampleList.of(rows, caller)))));
+                    Map.of("samples", SampleList.of(rows, caller))));
   }
 
   private static String list(Caller caller, List<SampleView.Row> rows) {
