@@ -41,13 +41,14 @@ public class DemoHistory {
 
   /** Throws if a row is not imported. */
   void seed(PartnershipId partnership) {
-    new DemoScrutiny(
-            casework.scrutinyAudits(), casework.cases(), casework.partnerships(), casework::now)
-        .seed(partnership);
     DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("fictional")).forEach(this::open);
     JsonNode data = DemoDataFiles.read("history");
     DemoDataFiles.itemsOf(partnership, data.path("partnerships"))
         .forEach(own -> importHistory(data, own));
+    // An audit's report counts imported referrals too.
+    new DemoScrutiny(
+            casework.scrutinyAudits(), casework.cases(), casework.partnerships(), casework::now)
+        .seed(partnership);
   }
 
   private void open(JsonNode fictional) {

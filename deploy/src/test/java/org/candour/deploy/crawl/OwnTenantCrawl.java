@@ -208,9 +208,14 @@ final class OwnTenantCrawl {
               .map(CrawlEndpoint::template)
               .toList();
       pages().stream()
-          .filter(page -> missing.stream().anyMatch(post -> post.startsWith(page.template())))
+          .filter(page -> missing.stream().anyMatch(post -> mayShowForm(page.template(), post)))
           .forEach(page -> otherForms.addAll(forms(alone, page)));
     }
+  }
+
+  /** An audit is begun from the page that covers all of a scrutineer's partnerships. */
+  private static boolean mayShowForm(String page, String post) {
+    return post.startsWith(page) || (page.equals("/scrutiny/audits") && post.endsWith(page));
   }
 
   private List<CrawlEndpoint> pages() {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.ScrutineerMenu;
@@ -46,9 +48,19 @@ public final class WorkspaceUrls {
     return Urls.of("p", caller.user().partnership().value());
   }
 
-  /** The business unit finds audits among the partnership's other business. */
+  /** The business unit finds audits in their register, or under Business if there are several. */
   static String auditList(Caller caller) {
-    return caller.scrutinises() ? ScrutineerMenu.AUDITS : base(caller) + "/business";
+    if (caller.scrutinises()) {
+      return ScrutineerMenu.AUDITS;
+    }
+    List<String> registers =
+        caller.framework().matterTypes().stream()
+            .filter(type -> ScrutinyRules.reportStep(type).isPresent())
+            .map(ReviewType::id)
+            .toList();
+    return base(caller)
+        + "/business"
+        + (registers.size() == 1 ? Urls.of(registers.get(0)) + "?which=all" : "");
   }
 
   static String audits(Caller caller) {
