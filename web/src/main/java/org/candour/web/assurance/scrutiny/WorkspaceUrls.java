@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.ScrutineerMenu;
@@ -46,6 +48,21 @@ public final class WorkspaceUrls {
     return Urls.of("p", caller.user().partnership().value());
   }
 
+  /** The business unit finds audits in their register, or under Business if there are several. */
+  static String auditList(Caller caller) {
+    if (caller.scrutinises()) {
+      return ScrutineerMenu.AUDITS;
+    }
+    List<String> registers =
+        caller.framework().matterTypes().stream()
+            .filter(type -> ScrutinyRules.reportStep(type).isPresent())
+            .map(ReviewType::id)
+            .toList();
+    return base(caller)
+        + "/business"
+        + (registers.size() == 1 ? Urls.of(registers.get(0)) + "?which=all" : "");
+  }
+
   static String audits(Caller caller) {
     return base(caller) + ScrutineerMenu.AUDITS;
   }
@@ -60,7 +77,7 @@ public final class WorkspaceUrls {
 
   static String task(Caller caller, ScrutinyWorkspace.Task task) {
     return switch (task.kind()) {
-      case BEGIN_AUDIT -> audits(caller);
+      case BEGIN_AUDIT -> ScrutineerMenu.AUDITS;
       case AUDIT -> audit(caller, task.target());
       case DIARY -> diary(caller);
       case DUTY -> base(caller) + Urls.of("duties", task.target());
