@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Reason;
@@ -218,10 +220,29 @@ public record Assessment(
   /** Returns all open deadlines of the case and its reviews, soonest first. */
   public List<StepDeadline> open() {
     return all().stream()
-        .flatMap(r -> r.due().stream())
+        .flatMap(
+            review -> review.steps().stream().filter(step -> !concernsOtherCases(review, step)))
+        .flatMap(step -> step.due().stream())
         .filter(StepDeadline::isOpen)
         .sorted(StepDeadline.SOONEST)
         .toList();
+  }
+
+  /**
+   * Whether a duty of the case waits for a fact that none of its reviews asks for, as a notice
+   * about a looked-after child does in an adult's case. It is neither listed nor due.
+   */
+  public boolean concernsOtherCases(ReviewStatus review, StepStatus status) {
+    return review.type().isOfCase()
+        && status.state() == StepStatus.State.WAITS
+        && status.step().guard().onlyWhen().stream()
+            .filter(condition -> condition.evaluate(facts()).answer() == Answer.NOT_KNOWN)
+            .flatMap(Criterion::factIds)
+            .filter(fact -> facts().of(fact) instanceof Value.NotKnown)
+            .anyMatch(
+                fact ->
+                    reviews().stream()
+                        .noneMatch(other -> other.type().referral().facts().contains(fact)));
   }
 
   /**

@@ -165,7 +165,13 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
     PathwayOutline.of(review.type())
         .stages()
         .forEach(
-            (stage, steps) -> {
+            (stage, all) -> {
+              List<Step> steps =
+                  stage.equals(REVIEW)
+                          && !declaresStages(review.type())
+                          && outcome.filter(this::holdsNoReviewHere).isPresent()
+                      ? List.of()
+                      : all;
               List<StepStatus> known = review.statusesOf(steps);
               boolean lacksReport =
                   !review.withoutReport().isEmpty()
@@ -174,6 +180,23 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
                   new Group(stage.name(), known, lacksReport || known.size() < steps.size()));
             });
     return groups;
+  }
+
+  /** The steps that close a referral, or hand it to another type of review, are not a review. */
+  private boolean holdsNoReviewHere(ReviewOutcome made) {
+    Step.Decision decision = (Step.Decision) made.decision().step();
+    boolean declined =
+        decision
+            .option(made.option())
+            .filter(option -> !option.concepts().isEmpty() && !option.holdsReview())
+            .isPresent();
+    return declined
+        || review.type().steps().stream()
+            .filter(step -> step.opens().isPresent())
+            .flatMap(step -> step.guard().prerequisites())
+            .anyMatch(
+                after ->
+                    after.step().equals(decision.id()) && after.outcomes().contains(made.option()));
   }
 
   /**

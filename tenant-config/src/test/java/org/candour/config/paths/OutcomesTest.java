@@ -9,7 +9,10 @@ import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.DisplayName;
@@ -179,6 +182,40 @@ class OutcomesTest {
         .extracting(FrameworkError::message)
         .contains(
             "In “Appraisal”, the outcome “No review” of “What next” is only a recommendation, but no decision follows it.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "start"})
+  void ending_or_handing_on_does_not_complete_a_review_that_was_never_held(String option) {
+    String tell = "tell: { duty: Told, who: manager, after: [{ decide: none }], rule: NS-G-01 }";
+    CaseDriver c = gathered(SOUND.replace("      open:", "      " + tell + "\n      open:"));
+    c.does(c.decides("decide", option, Map.of()));
+    c.does(option.equals("none") ? c.done("tell") : OPENING);
+
+    assertThat(ReviewProgress.withoutClockOrPhase(c.review()).stages())
+        .last()
+        .extracting(ReviewStage::name, ReviewStage::state)
+        .containsExactly("Review", ReviewStage.State.NOT_NEEDED);
+  }
+
+  @Test
+  void a_case_duty_is_due_only_if_its_condition_is_asked_about_or_met() {
+    String policy =
+        SOUND
+            + """
+        facts: { died: { name: They died, takes: yes or no, personal: no } }
+        case duties:
+          notify: { duty: Notified, who: manager, when: { fact: died }, rule: NS-G-02, within: 2 days, of: referral }
+        """;
+    CaseDriver asked = gathered(policy.replace("referral: {", "referral: { facts: [died],"));
+    CaseDriver unasked = gathered(policy);
+
+    assertThat(asked.assessment().open()).extracting(StepDeadline::step).contains("notify");
+    assertThat(unasked.assessment().open())
+        .extracting(StepDeadline::step)
+        .containsExactly("decide");
+    unasked.does(new ReviewEvent.FactsRecorded(Map.of("died", CaseDriver.yes())));
+    assertThat(unasked.assessment().open()).extracting(StepDeadline::step).contains("notify");
   }
 
   private static ReviewSummary[] summaries(CaseDriver c) {

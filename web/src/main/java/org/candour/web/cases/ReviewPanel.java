@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
-import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.time.EventTime;
@@ -144,7 +142,7 @@ public record ReviewPanel(
       if (status.state() == StepStatus.State.NOT_ASKED
           || status.step().sameAs().isPresent()
           || (status.step().doneWith().isPresent() && status.due().isEmpty())
-          || concernsOtherCases(review, status, view)) {
+          || view.assessment().concernsOtherCases(review, status)) {
         continue;
       }
       StepRow row = StepRow.of(view, review, status);
@@ -156,22 +154,6 @@ public record ReviewPanel(
       }
     }
     return new Steps(stage.map(ReviewStage::name).orElse(""), current, later);
-  }
-
-  /**
-   * Whether a duty of the case waits only for a fact that none of its reviews asks for, as a notice
-   * about a looked-after child does in an adult's case.
-   */
-  private static boolean concernsOtherCases(ReviewStatus review, StepStatus status, CaseView view) {
-    return review.type().isOfCase()
-        && status.state() == StepStatus.State.WAITS
-        && status.step().guard().onlyWhen().stream()
-            .flatMap(Criterion::factIds)
-            .filter(fact -> view.assessment().facts().of(fact) instanceof Value.NotKnown)
-            .anyMatch(
-                fact ->
-                    view.assessment().reviews().stream()
-                        .noneMatch(other -> other.type().referral().facts().contains(fact)));
   }
 
   private static List<Finished> finished(ReviewStatus review, CaseView view, Instant now) {
