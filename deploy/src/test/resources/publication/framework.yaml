@@ -43,7 +43,7 @@ reviews:
         rule: NS-G-01
         options: { whole: Publish it, summary: Publish a summary, never: Do not publish, amend: { name: Sent back, reopens: [write] } }
         if they disagree: not set
-        asks: { report: { name: Review report, takes: document, rule: NS-G-01, signs off: write } }
+        asks: { report: { name: Review report, takes: document, rule: NS-G-01, signs off: write }, changes: { name: Changes needed, takes: text, for: amend } }
       family-shown:
         duty: Report shown to the family
         who: manager

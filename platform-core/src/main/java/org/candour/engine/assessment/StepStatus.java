@@ -270,7 +270,7 @@ public record StepStatus(
   }
 
   /** Creates the status of a step met by an entry, with the outcome's id and label. */
-  static StepStatus met(Step step, KnownEntry by, String outcome, String label) {
+  public static StepStatus met(Step step, KnownEntry by, String outcome, String label) {
     Result result =
         new Result(
             Optional.of(outcome),

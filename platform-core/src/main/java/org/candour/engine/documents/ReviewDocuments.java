@@ -215,8 +215,13 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
 
   /** Returns the version that was sent back, until the document is submitted or decided again. */
   public Optional<DocumentVersion> sentBack(ReviewDocument document) {
+    return sentBackBy(document).flatMap(known -> named(known, document.id()));
+  }
+
+  /** Returns the entry that sent a document back, until it is submitted or decided again. */
+  public Optional<KnownEntry> sentBackBy(ReviewDocument document) {
     List<Step> signOffs = document.signOffs();
-    Optional<DocumentVersion> returned = Optional.empty();
+    Optional<KnownEntry> returned = Optional.empty();
     for (KnownEntry known : entries) {
       if (!known.isActive()
           || !(known.event() instanceof StepEvent event)
@@ -230,9 +235,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
       Optional<Step> signOff = review.type().step(event.step()).filter(signOffs::contains);
       if (signOff.isPresent()) {
         returned =
-            approves(signOff.get(), outcome.orElse(""))
-                ? Optional.empty()
-                : named(known, document.id());
+            approves(signOff.get(), outcome.orElse("")) ? Optional.empty() : Optional.of(known);
       } else if (event.step().equals(document.step().id())) {
         returned = Optional.empty();
       }

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
+import org.candour.domain.criteria.Value;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
+import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.reviews.documents.StepDocuments;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +30,13 @@ class SentBackDraftTest {
       submit(review);
       assertThat(notices(review)).doesNotContain(NOTICE);
 
-      review.signOff("amend");
+      Map<String, Value> changes = Map.of("changes", new Value.Text("Shorten it."));
+      done(
+          review.record(
+              "dee",
+              new DecisionCommand.Decide(PublishingCase.REVIEW, "sign", "amend", changes),
+              CommandOptions.now()));
+      assertThat(briefing(review)).singleElement().asString().contains("Sent back", "Shorten it.");
       assertThat(notices(review)).contains(NOTICE);
       assertThat(warning(review)).startsWith("Version 1 was sent back for changes.");
 
@@ -37,7 +46,13 @@ class SentBackDraftTest {
 
       submit(review);
       assertThat(notices(review)).doesNotContain(NOTICE);
+      assertThat(briefing(review)).isEmpty();
     }
+  }
+
+  private static List<EarlierDecision> briefing(PublishingCase review) {
+    CaseView view = view(review);
+    return EarlierDecision.answeredBy(view, view.assessment().reviews().get(0), "write");
   }
 
   private static void submit(PublishingCase review) {

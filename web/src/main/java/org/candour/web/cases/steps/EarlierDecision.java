@@ -10,12 +10,17 @@ import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.web.common.form.AnswerLine;
 
 /**
@@ -28,10 +33,16 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
 
   /**
    * Returns the decision that an endorsement is on, or those that a decision directly follows, and
-   * then any disagreement that it is to settle.
+   * then any disagreement that it is to settle. The author of a document gets the decision that
+   * sent it back.
    */
   public static List<EarlierDecision> answeredBy(CaseView view, ReviewStatus review, String step) {
-    return Stream.concat(decisions(view, review, step), disagreements(view, review, step)).toList();
+    return Stream.of(
+            decisions(view, review, step),
+            disagreements(view, review, step),
+            sentBack(view, review, step))
+        .flatMap(found -> found)
+        .toList();
   }
 
   EarlierDecision in(ReviewStatus review) {
@@ -80,6 +91,26 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
         .filter(earlier -> earlier.step() instanceof Step.Decision)
         .filter(earlier -> earlier.outcomeLabel().isPresent() && earlier.met().isPresent())
         .map(earlier -> of(view, review, earlier));
+  }
+
+  private static Stream<EarlierDecision> sentBack(CaseView view, ReviewStatus review, String step) {
+    return ReviewDocument.of(review.type()).stream()
+        .filter(document -> document.step().id().equals(step))
+        .flatMap(
+            document -> ReviewDocuments.of(review, view.history()).sentBackBy(document).stream())
+        .distinct()
+        .map(entry -> of(view, review, asDecided(view, review, entry)));
+  }
+
+  /** Sending back reopens the sign-off, so its present status no longer holds the decision. */
+  private static StepStatus asDecided(CaseView view, ReviewStatus review, KnownEntry entry) {
+    String step = ReviewStepKey.from(entry.event()).orElseThrow().step();
+    String outcome = ReviewJournalIndex.outcomeOf(entry.event()).orElse("");
+    return StepStatus.met(
+        review.type().step(step).orElseThrow(),
+        entry,
+        outcome,
+        view.formatter().choice(review.review(), step, outcome));
   }
 
   private static Stream<String> earlierSteps(Step step) {
