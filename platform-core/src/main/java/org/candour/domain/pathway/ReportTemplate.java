@@ -80,11 +80,8 @@ public record ReportTemplate(
     }
   }
 
-  /** Returns the name for use after "the". A name with further capitals is left as it is. */
   public String nameInSentence() {
-    return name.chars().skip(1).anyMatch(Character::isUpperCase)
-        ? name
-        : Sentence.uncapitalise(name);
+    return Sentence.nameInSentence(name);
   }
 
   /** Returns the name of the body that receives it. */

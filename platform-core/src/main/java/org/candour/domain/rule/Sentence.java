@@ -28,6 +28,11 @@ public final class Sentence {
     return text.isEmpty() ? text : text.substring(0, 1).toLowerCase(Locale.UK) + text.substring(1);
   }
 
+  /** Returns a name for use after "the". A name with further capitals is left as it is. */
+  public static String nameInSentence(String name) {
+    return name.chars().skip(1).anyMatch(Character::isUpperCase) ? name : uncapitalise(name);
+  }
+
   /** Derives a fallback name from an id, for an item that was removed from a draft. */
   public static String ofId(String id) {
     return id.replace('-', ' ');

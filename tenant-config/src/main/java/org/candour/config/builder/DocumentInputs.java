@@ -77,7 +77,7 @@ final class DocumentInputs extends TypeInputs {
     for (ReviewDocument nearest : offered().stream().limit(1).toList()) {
       String verb = type == StepType.SIGN_OFF ? "Sign off the " : "Publish the ";
       values.put(DOCUMENT, nearest.id());
-      values.put(NAME, verb + Sentence.uncapitalise(nearest.name()));
+      values.put(NAME, verb + Sentence.nameInSentence(nearest.name()));
     }
     if (type == StepType.SIGN_OFF) {
       Optional<String> decision = place.earlierDecisions().stream().findFirst();

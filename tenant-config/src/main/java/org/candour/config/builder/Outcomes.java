@@ -207,7 +207,7 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
   void open(Entries entries, PolicyDocument document, String option, String review) {
     String usual =
         "Open the "
-            + Sentence.uncapitalise(SectionNames.nameOf(document.root().get("reviews"), review));
+            + Sentence.nameInSentence(SectionNames.nameOf(document.root().get("reviews"), review));
     boolean taken = order.stepsExcept("").stream().anyMatch(step -> step.label().equals(usual));
     String name = taken ? usual + " after “" + SectionNames.nameOf(options(), option) + "”" : usual;
     Optional<PolicyNode> existing = opening(option);

@@ -90,6 +90,14 @@ class StepTypesTest {
   }
 
   @Test
+  void a_suggested_name_keeps_the_capitals_of_a_title() {
+    String report = add(StepType.ATTACH, "", "document-name: SAR report");
+    String signOff = add(StepType.SIGN_OFF, report, GROUP);
+
+    assertThat(review().step(signOff).orElseThrow().name()).isEqualTo("Sign off the SAR report");
+  }
+
+  @Test
   void each_outcome_takes_or_leaves_the_steps_below() {
     String work = add(StepType.TASK, "", "name: Do the work");
     add(StepType.DECISION, "", GROUP, "precedes: " + work);

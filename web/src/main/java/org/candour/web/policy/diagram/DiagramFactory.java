@@ -28,6 +28,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.common.Link;
 import org.candour.web.policy.diagram.Diagram.BranchView;
 import org.candour.web.policy.diagram.Diagram.LaneView;
@@ -226,7 +227,17 @@ public final class DiagramFactory {
                     .filter(step -> StepGraph.follows(review, step, gate, outcome))
                     .map(step -> "Goes on to " + quoted(step))
                     .findFirst())
-        .orElse(ENDS);
+        .orElse(runsBesideMainDecision(gate) ? "The review goes on" : ENDS);
+  }
+
+  private boolean runsBesideMainDecision(Step gate) {
+    List<Step.Decision> main = ReviewOutcome.mainDecisions(review);
+    return !main.isEmpty()
+        && main.stream()
+            .noneMatch(
+                decision ->
+                    review.from(decision.id()).contains(gate.id())
+                        || review.precedes(gate.id(), decision.id()));
   }
 
   private Link insert(Position position, String above) {

@@ -418,6 +418,17 @@ class DraftPagesTest {
   }
 
   @Test
+  void do_not_call_a_waiting_version_approved() {
+    List<VersionView> all = List.of(version(Status.WAITS, false));
+    assertThat(
+            page(
+                "versions.vm",
+                VersionsPage.of(caller(), all, List.of(), List.of(), LocalDate.EPOCH)))
+        .contains("Changes and approval")
+        .doesNotContain("was approved");
+  }
+
+  @Test
   void show_the_status_of_each_version_and_compare_any_two() {
     List<VersionView> all =
         List.of(version(Status.SCHEDULED, false), version(Status.IN_FORCE, false));
