@@ -45,8 +45,8 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
             ? Optional.empty()
             : ReviewProgress.of(review, assessment.about()).clock().map(StatutoryClock::deadline);
     return Stream.concat(
-        review.due().stream()
-            .filter(due -> due.isOpen() && due.dueBefore().isPresent())
+        assessment.open().stream()
+            .filter(due -> due.review().equals(review.review()) && due.dueBefore().isPresent())
             .map(
                 due ->
                     new OwedTask(

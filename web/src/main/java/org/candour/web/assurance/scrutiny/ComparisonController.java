@@ -56,7 +56,7 @@ public class ComparisonController extends AbstractComparisonController {
   public Response late() {
     return PageResponses.show(
         "scrutiny/late.vm",
-        WorkspaceUrls.page(ScrutineerMenu.HOME, "Late, delayed, postponed or dropped"),
+        WorkspaceUrls.page(ScrutineerMenu.HOME, "Late or waiting"),
         new ScrutinyLatePage(
             workspaces().stream()
                 .map(ScrutinyWorkspace::caller)
