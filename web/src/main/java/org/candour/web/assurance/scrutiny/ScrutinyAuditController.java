@@ -20,7 +20,6 @@ import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
@@ -55,9 +54,8 @@ public class ScrutinyAuditController extends AbstractController {
 
   @GET
   public Response list() {
-    Caller caller = caller();
-    require(caller.scrutinises() || caller.inBusinessUnit());
-    return PageResponses.redirectTo(WorkspaceUrls.auditList(caller));
+    require(audits.workspace(user()).isPresent());
+    return PageResponses.redirectTo(WorkspaceUrls.auditList(caller()));
   }
 
   @POST
