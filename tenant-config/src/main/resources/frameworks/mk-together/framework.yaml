@@ -4099,7 +4099,7 @@ reviews:
         little-progress: { part: work, name: Priorities with little progress, hint: "Say why, and what will be done." }
         protection: { part: work, name: How we know that children and adults are safeguarded }
         cooperation: { part: work, name: How we know that agencies work together }
-        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked." }
         education: { part: work, name: How education is represented }
         information: { part: work, name: Use of data and information sharing }
         arrangements: { part: work, name: Changes to the published arrangements, optional: yes }
@@ -4117,7 +4117,7 @@ reviews:
         adult-declined: { part: adults, name: Findings that the board decided not to act on, shows: recommendations not acted on, counts: adult-rapid-review, optional: yes }
         other-reviews: { part: other, name: Domestic homicide reviews and learning exercises, shows: [referrals, decisions, timeliness, concluded reviews, open reviews], counts: [domestic-homicide-rapid-review, learning-exercise], optional: yes }
         decisions: { part: actions, name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: [actions, impact] }
-        open-actions: { part: actions, name: What we still have to do, hint: Summarise any intended action that the lists cannot quote., shows: [overdue actions, intended actions], optional: yes }
+        open-actions: { part: actions, name: What we still have to do, hint: Say what action is still planned on the findings of reviews., shows: [overdue actions, intended actions], optional: yes }
         money: { part: actions, name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs, registers: agency-contributions }
         voices: { part: listening, name: The views of children and families, hint: Say how their views were sought and used. }
         scrutiny-themes: { part: listening, name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }

@@ -1317,7 +1317,7 @@ reviews:
       sections:
         scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: board-chair }
         little-progress: { part: work, name: Priorities with little progress, hint: "Say why, and what will be done." }
-        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked." }
         education: { part: work, name: How education is represented }
         information: { part: work, name: Use of data and information sharing }
         arrangements: { part: work, name: Changes to the published arrangements, optional: yes }
@@ -1325,7 +1325,7 @@ reviews:
         incidents: { part: children, name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
         child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], optional: yes }
         decisions: { part: actions, name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: [actions, impact] }
-        open-actions: { part: actions, name: What we still have to do, hint: Summarise any intended action that the lists cannot quote., shows: [overdue actions, intended actions], optional: yes }
+        open-actions: { part: actions, name: What we still have to do, hint: Say what action is still planned on the findings of reviews., shows: [overdue actions, intended actions], optional: yes }
         money: { part: actions, name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
         voices: { part: listening, name: The views of children and families, hint: Say how their views were sought and used. }
         scrutiny-themes: { part: listening, name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }

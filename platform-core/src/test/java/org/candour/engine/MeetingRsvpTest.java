@@ -7,8 +7,14 @@ import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
@@ -16,6 +22,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
 import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.AttendanceFigures;
+import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.junit.jupiter.api.DisplayName;
@@ -158,6 +165,36 @@ class MeetingRsvpTest {
                             member.came(),
                             member.apologies(),
                             member.deputies()))
+                .toList());
+  }
+
+  @Test
+  void and_one_who_shares_a_seat_is_absent_only_if_it_was_left_empty() {
+    List<Appointment> all = new ArrayList<>(PeopleFixtures.APPOINTMENTS.all());
+    LocalDate since = day("Mon 1 Jan 2024");
+    all.add(
+        new Appointment(
+            PeopleFixtures.OFFICER, "police", new HoldsPost("inspector"), since, Optional.empty()));
+    all.add(
+        new Appointment(
+            PeopleFixtures.CLERK, "icb", new HoldsPost("nurse"), since, Optional.empty()));
+    MeetingScenario held = ahead.on("Wed 11 Mar 2026 14:00").with(PeopleFixtures.INSPECTOR);
+    BodyFile file = held.bodyFile();
+    BodyFile shared =
+        new BodyFile(
+            file.body(),
+            file.journal(),
+            file.frameworks(),
+            file.calendar(),
+            new Appointments(all),
+            file.cases());
+
+    assertEquals(
+        List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE, PeopleFixtures.CLERK),
+        new AttendanceFigures(shared, held.now().instant())
+            .since(since).stream()
+                .filter(member -> member.came() < member.meetings())
+                .map(AttendanceFigures.Member::person)
                 .toList());
   }
 

@@ -29,9 +29,9 @@ class PeriodReportLanguageTest {
       value = {
         "counts: adult-review | counts: [adult-review, rapid-review] | the difference could reveal one person",
         "document: period-report | document: minutes | document in a task",
-        "shows: attendance | counts answers to: title | question with a list of answers",
+        "shows: audits | counts answers to: title | question with a list of answers",
         "part: work | part: elsewhere | part of this report called",
-        "shows: attendance | registers: rapid-review | type of partnership business"
+        "shows: audits | registers: rapid-review | type of partnership business"
       })
   void refuses(String original, String changed, String message) {
     String text = TEMPLATE.replace(original, changed);

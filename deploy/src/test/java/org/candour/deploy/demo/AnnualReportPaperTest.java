@@ -11,8 +11,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -83,7 +81,7 @@ class AnnualReportPaperTest {
 
     assertThat(paper(DUDLEY, 2010).toString())
         .containsSubsequence(
-            "We published 2 reviews this year: 1 about children and 1 about adults. Information sharing was",
+            "We published 2 reviews this year: 1 about children and 1 about adults. “Information sharing” was",
             "Children: reviews and learning",
             "We held 1 rapid review, which led to a child safeguarding practice review.",
             "We published 1 child safeguarding practice review]",
@@ -92,10 +90,7 @@ class AnnualReportPaperTest {
             "Adults: reviews and learning",
             "[All agencies, 1, 0, 1, 0, 2]",
             "On 31 March 2011, 1 action was overdue",
-            Measure.HOW_COUNTED,
-            Measure.DECISIONS.definition())
-        .containsOnlyOnce(Measure.DECISIONS.definition())
-        .containsOnlyOnce(Measure.ACTIONS_COMPLETED.definition())
+            Measure.HOW_COUNTED)
         .doesNotContain("withheld", "fewer than", "Review 1", "OLD-", "We concluded");
   }
 
@@ -114,42 +109,22 @@ class AnnualReportPaperTest {
             "We published no reviews this year",
             "Published April 2019",
             "Concerns were not shared.",
-            "We concluded 1 Safeguarding Adult Review, which has been published.",
+            "We concluded 1 Safeguarding Adult Review.",
             "On 31 March 2019, 1 action was in progress",
-            "[Agree a protocol., Maple, NHS Black Country Integrated Care Board, April 2019]");
+            Measure.HOW_COUNTED);
     assertThat(paper(DUDLEY, 2019).toString())
         .contains("We published 1 review this year", "We began the period with 1 open referral.")
         .doesNotContain("We concluded");
   }
 
   @Test
-  void promises_no_findings_of_a_review_that_has_been_published_or_finished_since() {
-    LocalDate received = LocalDate.of(2013, 1, 7);
-    fixture.importPublished(
-        DUDLEY, 1, "safeguarding-adult-review", "sar", received, ActionSummary.Status.IN_PROGRESS);
-    assertThat(paper(DUDLEY, 2012).toString())
-        .containsSubsequence(
-            "We have published 1 Safeguarding Adult Review since 31 March 2013",
-            "Published August 2013",
-            "On 31 March 2013, 1 review was under way. It has since been published.");
-
-    fixture.importReviews(DUDLEY, 1, "safeguarding-adult-review", "sar", received);
-    assertThat(paper(DUDLEY, 2012).toString())
-        .contains("1 has since been published. 1 has since finished without a public report.")
-        .doesNotContain("We will report");
-    assertThat(paper(DUDLEY, 2026).toString()).contains("We will report");
-  }
-
-  @Test
-  void says_which_decisions_timeliness_leaves_out() {
+  void says_when_timeliness_could_not_be_measured() {
     TenantUser unit = user("stockport", "fiona-grant");
     fixture.importReviews(unit, 2, "case-referral", "malr", LocalDate.of(2025, 5, 6));
     ReportKey key = new ReportKey("partners-yearly-report", "2025-04");
 
     assertThat(fixture.casework.periodReports().paper(unit, key).orElseThrow().toString())
-        .containsSubsequence(
-            "We could not measure whether decisions were on time",
-            "Not counted: 2 decisions without a time limit or an exact date.");
+        .contains("We could not measure whether decisions were on time");
   }
 
   @Test
@@ -210,30 +185,6 @@ class AnnualReportPaperTest {
                     Optional.empty())));
     assertThat(paper(MK, 2020)).isEqualTo(paper);
     assertThat(view(2020).gaps().toString()).contains("changed after approval");
-  }
-
-  @Test
-  void counts_a_course_when_it_was_held_and_gives_both_sides_of_a_tied_survey() {
-    run(
-        MK,
-"""
-- lines:
-  - { by: grace-adeyemi, matter: multi-agency-course, answers: { title: Planned, course-held-on: T+20 } }
-  - { by: grace-adeyemi, matter: multi-agency-course, answers: { title: Neglect, course-held-on: "2026-03-31" } }
-  - { by: grace-adeyemi, do: add-participants, review: review-1, list: "%s" }
-  - { by: grace-adeyemi, do: send-survey, review: review-1, audience: participants }
-  - { by: grace-adeyemi, replies: [%s] }
-"""
-            .formatted(
-                IntStream.range(0, 6)
-                    .mapToObj("Person %1$d, p%1$d@example.org"::formatted)
-                    .collect(Collectors.joining("\\n")),
-                "{ knowledge: a-lot, practice: a-lot }, { knowledge: 'no', practice: 'no' },"
-                    .repeat(3)));
-
-    assertThat(paper(MK, 2025).toString())
-        .contains("We held 1 course]", "Yes, a lot: 3; Yes, a little: 0; No: 3");
-    assertThat(paper(MK, 2026).toString()).doesNotContainPattern("We held \\d+ course");
   }
 
   @Test

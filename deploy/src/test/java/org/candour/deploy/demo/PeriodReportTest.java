@@ -495,7 +495,7 @@ class PeriodReportTest {
     PeriodReportView sent = done(reports.send(DELIVERY, key, fixture.attachments, NOW));
     assertThat(reports.paper(DELIVERY, key)).contains(draft);
     assertThat(page(sent))
-        .contains(", which has not been published", "We completed 1 action")
+        .contains("We concluded 1", "We completed 1 action")
         .doesNotContain("Concerns were not shared", "Agree a protocol", "Private title", "OLD-");
   }
 

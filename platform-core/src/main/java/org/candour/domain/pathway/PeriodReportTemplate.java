@@ -102,6 +102,7 @@ public record PeriodReportTemplate(
     OVERDUE_ACTIONS("overdue actions"),
     INTENDED_ACTIONS("intended actions"),
     EARLIER_ACTIONS("earlier actions"),
+    /** Shows nothing. Stored policies may still list it. */
     ATTENDANCE("attendance"),
     TRAINING("training"),
     AUDITS("audits"),

@@ -11,7 +11,6 @@ import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.reports.PeriodReportStatus;
@@ -39,16 +38,13 @@ record ActionLists(
             + Headlines.dropped(dropped.size());
     if (forBoard) {
       return list(
-          counting(
-              table("action taken", "Actions completed", "Completed"), Measure.ACTIONS_COMPLETED),
+          table("action taken", "Actions completed", "Completed"),
           rows,
           row -> ReportPeriod.monthOf(row.day()),
           headline);
     }
     TableDraft table =
-        counting(
-                new TableDraft(draft, section, "action taken", "Actions completed"),
-                Measure.ACTIONS_COMPLETED)
+        new TableDraft(draft, section, "action taken", "Actions completed")
             .columns("Progress", "Actions")
             .ifEmpty("We completed no actions.");
     if (!rows.isEmpty() || !dropped.isEmpty()) {
@@ -65,29 +61,29 @@ record ActionLists(
   }
 
   ReportTable overdue() {
-    List<CountedRow> rows = figures.rows(Measure.ACTIONS_OVERDUE);
-    return list(
-        counting(
-            table("overdue actions", "Actions overdue at the end of the period", "Was due"),
-            Measure.ACTIONS_OVERDUE),
-        rows,
-        ActionLists::due,
-        Headlines.onDay(draft.asAt()) + Headlines.were(rows.size(), "action") + " overdue");
+    return open(Measure.ACTIONS_OVERDUE, "overdue actions", "overdue", "Was due");
   }
 
   ReportTable intended() {
-    List<CountedRow> rows = figures.rows(Measure.ACTIONS_OPEN);
-    return list(
-        counting(
-            table("intended actions", "Actions in progress at the end of the period", "Due"),
-            Measure.ACTIONS_OPEN),
-        rows,
-        ActionLists::due,
-        rows.isEmpty()
-            ? "No actions were in progress"
-            : Headlines.onDay(draft.asAt())
-                + Headlines.were(rows.size(), "action")
-                + " in progress");
+    return open(Measure.ACTIONS_OPEN, "intended actions", "in progress", "Due");
+  }
+
+  /** Only a board is given a list, because few open actions can be quoted in public. */
+  private ReportTable open(Measure measure, String name, String state, String lastColumn) {
+    List<CountedRow> rows = figures.rows(measure);
+    String headline =
+        Headlines.onDay(draft.asAt()) + Headlines.were(rows.size(), "action") + " " + state;
+    TableDraft table = table(name, "Actions " + state + " at the end of the period", lastColumn);
+    if (forBoard) {
+      return list(table, rows, ActionLists::due, headline);
+    }
+    if (!rows.isEmpty()) {
+      table.count(measure.label(), rows);
+    }
+    return table
+        .columns("Progress", "Actions")
+        .ifEmpty(headline + ".")
+        .figures(headline, ReportTable.Layout.SENTENCE);
   }
 
   /** Lists the actions agreed in the previous period, or added since to the report on it. */
@@ -104,30 +100,6 @@ record ActionLists(
             + Headlines.count(rows.size(), "action")
             + " in "
             + draft.period.previous().label());
-  }
-
-  /** Defines the measure, and gives the section's scope if the overview would show more. */
-  private TableDraft counting(TableDraft table, Measure measure) {
-    table.defining(measure);
-    int whole = draft.figures.count(measure);
-    if (figures.count(measure) == whole) {
-      return table;
-    }
-    List<String> types =
-        section.counts().stream()
-            .flatMap(type -> draft.request.caller().framework().pathway(type).stream())
-            .map(ReviewType::name)
-            .toList();
-    return table.defining(
-        "“"
-            + section.name()
-            + "” counts only actions from: "
-            + String.join("; ", types)
-            + ". The whole partnership had "
-            + whole
-            + " "
-            + Sentence.uncapitalise(measure.label())
-            + ".");
   }
 
   private boolean isOfPreviousReport(ReviewSummary row) {

@@ -4,99 +4,40 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.application.common.request.PartnershipData;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
-import org.candour.engine.meetings.AttendanceFigures;
-import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.summary.ReviewSummary;
 
-/** Builds a section's tables about the partnership's own work: meetings, training and audits. */
+/** Builds a section's tables about the partnership's own work: training and audits. */
 record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
 
   private static final String AUDIT = "audit";
-
-  /** Pools the meetings of every group. */
-  ReportTable attendance() {
-    PartnershipData data = draft.request.data();
-    Framework framework = draft.request.caller().framework();
-    Map<String, Integer> expected = new TreeMap<>();
-    Map<String, Integer> attended = new HashMap<>();
-    for (String body : framework.bodies().keySet()) {
-      BodyFile file =
-          data.bodyFile(
-              body,
-              data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)),
-              Optional.empty(),
-              draft.request.now());
-      for (AttendanceFigures.Member member :
-          new AttendanceFigures(file, draft.request.now())
-              .between(draft.period.first(), draft.period.last())) {
-        data.appointments().all().stream()
-            .filter(
-                appointment ->
-                    appointment.person().equals(member.person())
-                        && !appointment.from().isAfter(draft.period.last()))
-            .max(Comparator.comparing(Appointment::from))
-            .map(appointment -> framework.register().agencyName(appointment.agency()))
-            .ifPresent(
-                agency -> {
-                  expected.merge(agency, member.meetings(), Integer::sum);
-                  attended.merge(agency, member.came() + member.deputies(), Integer::sum);
-                });
-      }
-    }
-    TableDraft table =
-        table("attendance", "Attendance at meetings")
-            .columns("Agency", "Expected", "Attended", "Share")
-            .defining("Each member counts once for each meeting. A deputy counts as attending.");
-    expected.values().removeIf(meetings -> meetings == 0);
-    expected.forEach(
-        (agency, meetings) -> {
-          int came = attended.getOrDefault(agency, 0);
-          table.line(
-              List.of(),
-              agency,
-              String.valueOf(meetings),
-              String.valueOf(came),
-              Math.round(100.0 * came / meetings) + "%");
-        });
-    return list(table, "", "No attendance was recorded.");
-  }
 
   ReportTable training() {
     Framework framework = draft.request.caller().framework();
     TableDraft table =
         table("training", "Training")
-            .columns("Course", "Participants", "Answers to the follow-up survey")
-            .defining("Courses count on the day that they ended.");
+            .columns("Course", "Participants", "Answers to the follow-up survey");
     draft
         .recordedToDate()
         .filter(row -> framework.pathway(row.type()).filter(Course::isCourse).isPresent())
@@ -114,8 +55,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
                   String.valueOf(course.participants().size()),
                   survey(row, course));
             });
-    return list(
-        table, "We held " + Plural.count(table.size(), "course"), "No courses were recorded.");
+    return list(table, "No courses were recorded.");
   }
 
   /** A course is dated by the first date that its opening form asks for, as an answer or a fact. */
@@ -200,8 +140,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
             source, row.typeName(), "Under way since " + ReportPeriod.monthOf(row.received()));
       }
     }
-    return list(
-        table, "We worked on " + Plural.count(table.size(), "audit"), "No audits were recorded.");
+    return list(table, "No audits were recorded.");
   }
 
   /**
@@ -218,11 +157,11 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
         .findFirst();
   }
 
-  private ReportTable list(TableDraft table, String headline, String ifNone) {
+  private ReportTable list(TableDraft table, String ifNone) {
     if (table.size() == 0) {
       draft.gap(section, ifNone);
     }
-    return table.ifEmpty(ifNone).list(headline, ReportTable.Layout.STANDARD);
+    return table.ifEmpty(ifNone).list("", ReportTable.Layout.STANDARD);
   }
 
   private TableDraft table(String name, String title) {

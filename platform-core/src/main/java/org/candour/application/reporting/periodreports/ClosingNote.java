@@ -1,17 +1,24 @@
 package org.candour.application.reporting.periodreports;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.reporting.figures.Measure;
 
-/** Holds a report's definitions as a table in no section, so that they are frozen with the rest. */
+/** Holds a report's closing note as a table in no section, so that it is frozen with the rest. */
 final class ClosingNote {
   private static final String ID = "definitions";
 
+  private static final String TEXT =
+      "Each event counts in the period in which it happened. An action stays open until it is signed off.";
+
   private ClosingNote() {}
 
-  static ReportTable of(Collection<String> definitions) {
+  /** Whether a report was frozen with the sentences that are drafted today. */
+  static boolean isCurrent(List<ReportTable> tables) {
+    return in(tables).filter(TEXT::equals).isPresent();
+  }
+
+  static ReportTable table() {
     return new ReportTable(
         ID,
         "",
@@ -19,7 +26,7 @@ final class ClosingNote {
         Measure.HOW_COUNTED,
         List.of("Definition"),
         List.of(),
-        String.join(" ", definitions),
+        TEXT,
         "",
         ReportTable.Layout.OMITTED,
         0);

@@ -14,7 +14,7 @@ import org.candour.engine.summary.ReviewSummary;
 
 /** Builds the table of what reviews cost in a period, by type of review. */
 record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
-  private record Spending(CountedRow row, Optional<Long> budget, long pence) {}
+  private record Spending(CountedRow row, long pence) {}
 
   ReportTable build() {
     List<Spending> all =
@@ -30,9 +30,7 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
             .toList();
     TableDraft table =
         new TableDraft(draft, section, "costs", "Cost of reviews")
-            .columns("Reviews", "Budget", "Spent")
-            .defining(
-                "Spending is the invoices dated in the period, less credits. A budget is for the whole of a review.")
+            .columns("Reviews", "Spent")
             .ifEmpty("No invoices were recorded.");
     all.stream()
         .collect(
@@ -61,20 +59,12 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
         costs.sum(CommissionEvent.CostKind.INVOICE) - costs.sum(CommissionEvent.CostKind.CREDIT);
     return net == 0
         ? Optional.empty()
-        : Optional.of(
-            new Spending(
-                new CountedRow(review, costs.lines().get(0).day()),
-                new Costs(toDate).budget(),
-                net));
+        : Optional.of(new Spending(new CountedRow(review, costs.lines().get(0).day()), net));
   }
 
   private static void add(TableDraft table, String label, List<Spending> group) {
-    String budget =
-        group.stream().allMatch(spent -> spent.budget().isPresent())
-            ? Headlines.pounds(
-                group.stream().mapToLong(spent -> spent.budget().orElseThrow()).sum())
-            : "Not set";
-    table.line(group.stream().map(Spending::row).toList(), label, budget, spent(group));
+
+    table.line(group.stream().map(Spending::row).toList(), label, spent(group));
   }
 
   private static String spent(List<Spending> group) {

@@ -3,11 +3,9 @@ package org.candour.application.reporting.periodreports;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,9 +32,6 @@ final class DraftContext {
 
   /** Whether outcomes must be hidden, because the caller is auditing a blind sample. */
   final boolean blind;
-
-  /** The sentences of the closing note. */
-  final Set<String> definitions = new LinkedHashSet<>();
 
   final ReviewSummaries today;
   private final DraftPurpose purpose;
@@ -71,11 +66,6 @@ final class DraftContext {
   /** Returns the live records as they are today, since one can be entered after its period. */
   Stream<ReviewSummary> recordedToDate() {
     return today.includingConflicts().stream().filter(row -> !row.imported());
-  }
-
-  /** Whether a review is still running today, and has never been published. */
-  boolean awaitsPublication(ReviewSummary review) {
-    return asToday(review).anyMatch(row -> row.isRunning() && row.published().isEmpty());
   }
 
   /** Returns when its report was withdrawn, even after the period. */

@@ -39,7 +39,7 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
     }
     if (tables.stream().noneMatch(BoardPaperTables::holdsBlock)) {
       tables.add(0, new ReportBrief(draft, PeriodReportTemplate.of(type).orElseThrow()).table());
-      tables.add(ClosingNote.of(draft.definitions));
+      tables.add(ClosingNote.table());
     }
     return new DraftedTables(tables, draft.gaps());
   }
@@ -75,7 +75,7 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       case OVERDUE_ACTIONS -> List.of(actions.overdue());
       case INTENDED_ACTIONS -> List.of(actions.intended());
       case EARLIER_ACTIONS -> List.of(actions.earlier());
-      case ATTENDANCE -> List.of(business.attendance());
+      case ATTENDANCE -> List.of();
       case TRAINING -> List.of(business.training());
       case BOARD_PAPER -> BoardPaperTables.draft(draft, section, type);
       case AUDITS -> List.of(business.audits());

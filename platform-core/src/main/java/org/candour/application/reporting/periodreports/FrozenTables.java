@@ -170,22 +170,29 @@ final class FrozenTables {
    * compared.
    */
   static List<String> differences(List<ReportTable> frozen, List<ReportTable> current) {
-    boolean sameWording = ClosingNote.in(frozen).isPresent();
+
     List<String> found = new ArrayList<>();
     for (ReportTable now : read(write(current, source -> Set.of()))) {
       frozen.stream()
           .filter(before -> before.id().equals(now.id()) && !ReportBrief.isBrief(now))
-          .flatMap(before -> describe(before, now, sameWording).stream())
+          .flatMap(before -> describe(before, now, frozen).stream())
           .forEach(change -> found.add(now.title() + ": " + change + "."));
     }
     return found.stream().distinct().toList();
   }
 
   private static Optional<String> describe(
-      ReportTable before, ReportTable now, boolean sameWording) {
+      ReportTable before, ReportTable now, List<ReportTable> frozen) {
+    boolean sameWording = ClosingNote.in(frozen).isPresent();
     if (now.kind() == ReportTable.Kind.LIST) {
-      boolean same = before.rows().equals(now.rows()) && before.headline().equals(now.headline());
+      boolean same =
+          before.rows().equals(now.rows())
+              && (before.headline().equals(now.headline()) || !ClosingNote.isCurrent(frozen));
       return sameWording && !same ? Optional.of("the records have changed") : Optional.empty();
+    }
+    if (before.columns().size() != now.columns().size()) {
+      // It was sent in a form that is no longer drafted.
+      return Optional.empty();
     }
     Map<String, String> earlier = figures(before);
     Map<String, String> later = figures(now);

@@ -70,7 +70,9 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
         ThemeIndex.leading(themes)
             .map(
                 name ->
-                    name
+                    "“"
+                        + name
+                        + "”"
                         + (practiceOnly
                             ? " was the most common practice theme"
                             : " came up most often"))

@@ -43,7 +43,6 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
                 List.of(),
                 share.part() + " of " + share.total(),
                 Plural.choose(share.total(), share.singular(), share.plural())));
-        draft.definitions.add(share.measure().explanation());
       }
     }
     return new ReportTable(
@@ -59,18 +58,16 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
         0);
   }
 
-  private record Share(Measure measure, int part, int total, String singular, String plural) {}
+  private record Share(int part, int total, String singular, String plural) {}
 
   private static List<Share> shares(Figures figures) {
     return List.of(
         new Share(
-            Measure.ACTIONS_COMPLETED,
             figures.count(Measure.ACTIONS_COMPLETED),
             figures.actions().all().size(),
             "action was completed",
             "actions were completed"),
         new Share(
-            Measure.IMPACT_CHECKED,
             StatisticTables.withResult(figures, ActionPlanEvent.ImpactChecked.Result.IMPROVED)
                 .size(),
             figures.count(Measure.IMPACT_CHECKED),
@@ -103,7 +100,7 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
             .map(text -> " " + text + ".")
             .orElse("")
         + ThemeIndex.leading(themes)
-            .map(name -> " " + name + " was the most common practice theme.")
+            .map(name -> " “" + name + "” was the most common practice theme.")
             .orElse("");
   }
 

@@ -46,7 +46,6 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     TableDraft table =
         table("published reviews", "Reviews published")
             .columns(REVIEW, "Published", "Findings", "Progress", "Actions completed")
-            .defining(Measure.REVIEWS_PUBLISHED)
             .ifEmpty("No reviews were published.");
     Stream.concat(inPeriod.stream().sorted(Comparator.comparing(CountedRow::day)), since.stream())
         .forEach(row -> addPanel(table, row));
@@ -113,7 +112,6 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     TableDraft table =
         table("concluded reviews", "Reviews concluded")
             .columns(REVIEW, "Concluded")
-            .defining(Measure.REVIEWS_CONCLUDED)
             .ifEmpty("No reviews were concluded.");
     rows.forEach(
         row ->
@@ -121,27 +119,17 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                 List.of(row),
                 draft.quotations.label(row.review()),
                 ReportPeriod.monthOf(row.day())));
-    long withdrawn = rows.stream().filter(this::isWithdrawn).count();
-    long unpublished = rows.stream().filter(row -> !isPublished(row) && !isWithdrawn(row)).count();
-    String headline = "We concluded " + PolicyWords.countFullReviews(rows);
-    if (unpublished > 0) {
+    boolean unpublished = rows.stream().anyMatch(row -> !isPublished(row) && !isWithdrawn(row));
+    if (unpublished) {
       draft.gap(
           section,
           "The findings of unpublished reviews are not quoted. Summarise what can be made public in the section’s text.");
-      headline +=
-          (unpublished == rows.size() ? ", which" : ", of which " + unpublished)
-              + Plural.choose(unpublished, " has", " have")
-              + " not been published";
-    } else if (withdrawn == 0) {
-      headline += ", which " + Plural.choose(rows.size(), "has", "have") + " been published";
-    }
-    if (withdrawn > 0) {
-      headline +=
-          ". " + Headlines.have(withdrawn, rows.size()) + " been published and then withdrawn";
     }
     boolean repeatsPanels =
-        unpublished == 0 && reviews(rows).equals(reviews(figures.rows(Measure.REVIEWS_PUBLISHED)));
-    return table.list(headline, repeatsPanels ? Layout.OMITTED : Layout.SENTENCE);
+        !unpublished && reviews(rows).equals(reviews(figures.rows(Measure.REVIEWS_PUBLISHED)));
+    return table.list(
+        "We concluded " + PolicyWords.countFullReviews(rows),
+        repeatsPanels ? Layout.OMITTED : Layout.SENTENCE);
   }
 
   private static Set<ReviewSummary> reviews(List<CountedRow> rows) {
@@ -152,7 +140,6 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     TableDraft table =
         table("open reviews", "Reviews open at the end of the period")
             .columns(REVIEW, "Begun")
-            .defining(Measure.REVIEWS_UNDER_WAY)
             .ifEmpty("No reviews were open.");
     List<CountedRow> rows = figures.rows(Measure.REVIEWS_UNDER_WAY);
     rows.forEach(
@@ -162,40 +149,8 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                 PolicyWords.kind(row.review()),
                 ReportPeriod.monthOf(FullReviews.begun(row.review()))));
     return table.list(
-        Headlines.onDay(draft.asAt())
-            + Headlines.were(rows.size(), "review")
-            + " under way. "
-            + progressSince(rows),
+        Headlines.onDay(draft.asAt()) + Headlines.were(rows.size(), "review") + " under way",
         Layout.SENTENCE);
-  }
-
-  /** A report is written after its period, so it promises findings only where they are to come. */
-  private String progressSince(List<CountedRow> underWay) {
-    int all = underWay.size();
-    long published = underWay.stream().filter(this::isPublished).count();
-    long toCome = underWay.stream().filter(row -> draft.awaitsPublication(row.review())).count();
-    long withdrawn = underWay.stream().filter(this::isWithdrawn).count();
-    long finished = all - published - withdrawn - toCome;
-    List<String> sentences = new ArrayList<>();
-    if (published > 0) {
-      sentences.add(Headlines.have(published, all) + " since been published");
-    }
-    if (withdrawn > 0) {
-      sentences.add(Headlines.have(withdrawn, all) + " since been published and then withdrawn");
-    }
-    if (finished > 0) {
-      sentences.add(Headlines.have(finished, all) + " since finished without a public report");
-    }
-    if (toCome == all) {
-      sentences.add(
-          "We will report " + Plural.choose(all, "its", "their") + " findings once published");
-    } else if (toCome > 0) {
-      sentences.add(
-          "We will report the findings of the "
-              + Plural.choose(toCome, "other", "others")
-              + " once published");
-    }
-    return String.join(". ", sentences);
   }
 
   /** Counts the reviews that were held up in the period, each by its latest kind of delay. */
@@ -214,7 +169,6 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     TableDraft table =
         table("delayed reviews", "Reviews delayed")
             .columns("Reason", "Reviews")
-            .defining("A delay does not move a time limit.")
             .ifEmpty("No reviews were delayed.");
     List<String> clauses = new ArrayList<>();
     byKind.forEach(

@@ -40,9 +40,8 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .columns("Stage", "Reviews")
             .count("Received", received)
             .count("Closed", closed)
-            .count("Open at the end", open)
-            .defining(Measure.REFERRALS, Measure.CLOSED);
-    CountedRow.people(received, "received").ifPresent(table::note);
+            .count("Open at the end", open);
+
     Optional<String> elsewhere = figures.ledElsewhere();
     long carried =
         Stream.concat(closed.stream(), open.stream())
@@ -72,7 +71,6 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     TableDraft table =
         table("decisions", "Decisions")
             .columns("Outcome", "Decisions")
-            .defining(Measure.DECISIONS)
             .ifEmpty("No decisions were made.");
     Function<CountedRow, String> outcome = row -> row.review().decision().orElseThrow().label();
     PolicyWords words = new PolicyWords(figures);
@@ -111,15 +109,14 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     int total = onTime.size() + late.size();
     TableDraft table =
         table("timeliness", "Timeliness of reviews that have a time limit")
-            .columns("First time limit", "Reviews")
-            .defining(Measure.ON_TIME);
+            .columns("First time limit", "Reviews");
     PolicyWords words = new PolicyWords(figures);
     List<String> sentences = new ArrayList<>();
     words.timelinessByType().forEach(share -> sentences.add(share.sentence()));
-    String caveat = figures.timelinessCaveat();
+
     if (total > 0) {
       table.count("Within the limit", onTime).count("After the limit", late);
-    } else if (!caveat.isEmpty()) {
+    } else if (figures.count(Measure.DECISIONS) > 0) {
       sentences.add("We could not measure whether decisions were on time");
     }
     List<CountedRow> overdue = words.overdue();
@@ -129,9 +126,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
               + Headlines.were(overdue.size(), PolicyWords.noun(overdue))
               + " overdue");
     }
-    if (!caveat.isEmpty()) {
-      table.defining("Timeliness in “" + section.name() + "”. " + caveat);
-    }
+
     if (sentences.isEmpty()) {
       table.ifEmpty("No time limit was met or missed.");
     }
@@ -165,7 +160,6 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
                 "Overdue",
                 Measure.ACTIONS_NOT_COMPLETED.label(),
                 "Total")
-            .defining(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_NOT_COMPLETED)
             .ifEmpty("No agency had an action.");
     for (String owner : draft.byOwner(actions.all()).keySet()) {
       addActions(table, owner, actions.filter(row -> draft.owner(row).equals(owner)));
@@ -204,7 +198,6 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         table("impact", "Impact of completed actions")
             .columns("Result of the check", "Actions")
             .emphasising(1)
-            .defining(Measure.IMPACT_CHECKED)
             .ifEmpty("No impact checks were made.");
     if (checked > 0) {
       Stream.of(ActionPlanEvent.ImpactChecked.Result.values())

@@ -2,9 +2,7 @@ package org.candour.application.reporting.periodreports;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
 
 /** Collects the lines of one table in a section. */
@@ -15,7 +13,7 @@ final class TableDraft {
   private final String title;
   private final List<ReportTable.Line> lines = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private final List<String> definitions = new ArrayList<>();
+
   private List<String> columns = List.of();
   private String ifEmpty = "";
   private int emphasised;
@@ -44,17 +42,6 @@ final class TableDraft {
 
   TableDraft note(String sentence) {
     notes.add(sentence);
-    return this;
-  }
-
-  TableDraft defining(Measure... measures) {
-    Stream.of(measures).map(Measure::explanation).forEach(definitions::add);
-    return this;
-  }
-
-  /** Adds a sentence to the report's closing note, if this table is printed. */
-  TableDraft defining(String sentence) {
-    definitions.add(sentence);
     return this;
   }
 
@@ -87,9 +74,7 @@ final class TableDraft {
 
   private ReportTable build(ReportTable.Kind kind, String headline, ReportTable.Layout layout) {
     boolean empty = lines.isEmpty() && !ifEmpty.isEmpty();
-    if (!empty && layout != ReportTable.Layout.OMITTED) {
-      draft.definitions.addAll(definitions);
-    }
+
     return new ReportTable(
         section.id() + "--" + name.replace(' ', '-'),
         section.id(),

@@ -23,7 +23,19 @@ class FrozenTablesTest {
         .containsExactly("Referrals: “Received” was 6 and is now 7.");
   }
 
+  @Test
+  void a_list_that_is_now_a_count_is_not_a_change_in_the_records() {
+    List<ReportTable> sent =
+        List.of(frozen("Action | Owner | Due\nTrain | Police | May").get(0), ClosingNote.table());
+
+    assertThat(FrozenTables.differences(sent, frozen("7", "2"))).isEmpty();
+  }
+
   private static List<ReportTable> frozen(String received, String closed) {
+    return frozen("Stage | Reviews\nReceived | " + received + "\nClosed | " + closed);
+  }
+
+  private static List<ReportTable> frozen(String content) {
     Map<String, Value> table =
         Map.of(
             "table",
@@ -35,7 +47,7 @@ class FrozenTablesTest {
             "title",
             new Value.Text("Referrals"),
             "content",
-            new Value.Text("Stage | Reviews\nReceived | " + received + "\nClosed | " + closed),
+            new Value.Text(content),
             "note",
             new Value.Text(""));
     return FrozenTables.read(
