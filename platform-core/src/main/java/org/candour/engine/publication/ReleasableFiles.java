@@ -78,7 +78,20 @@ public record ReleasableFiles(
     return rules.document().flatMap(id -> ReviewDocument.find(review.type(), id));
   }
 
-  private boolean isWithheld(Optional<String> answer) {
+  /** Whether a draft kept the document back. Unlike a decision, its files cannot change later. */
+  public boolean withholds(PublicationEvent.ReleasePrepared draft) {
+    return !rules.withheldIf().isEmpty()
+        && rules.document().isPresent()
+        && entries.stream()
+            .filter(known -> draft.files().contains(known.sequence()))
+            .noneMatch(
+                known ->
+                    known.event() instanceof FileEvent.FileAttached file
+                        && file.document().map(version -> version.id()).equals(rules.document()));
+  }
+
+  /** Whether the step's own answer, or an earlier choice in the review, keeps the document back. */
+  public boolean isWithheld(Optional<String> answer) {
     Stream<String> coded =
         review.steps().stream()
             .filter(other -> other.state() == StepStatus.State.MET)

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
@@ -28,6 +29,7 @@ import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
+import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.validation.KnownEntry;
@@ -103,7 +105,7 @@ public final class CaseSummariser {
             .filter(day -> signedOff(review).isEmpty() && !review.retired().isEmpty())
             .or(() -> signedOff(review))
             .filter(day -> hasReport),
-        published(review).or(() -> review.settledEarlier(this::published)),
+        published(review),
         ended,
         ended.isPresent() ? Optional.empty() : Optional.of(position(review, progress)),
         plan.recommendations(assessment.plan(), review.review()),
@@ -131,7 +133,8 @@ public final class CaseSummariser {
         review.statusesOf(publishing(review.type()).toList()).stream()
             .flatMap(step -> step.publicationWithdrawn().stream())
             .map(EventTime::day)
-            .max(Comparator.naturalOrder()));
+            .max(Comparator.naturalOrder())
+            .filter(day -> published(review).isPresent()));
   }
 
   /**
@@ -219,14 +222,37 @@ public final class CaseSummariser {
     return ReportSignOff.day(review.type(), review.steps());
   }
 
+  private ReleasableFiles files(ReviewStatus review, String step) {
+    PublicationRules rules = review.type().step(step).flatMap(PublicationRules::of).orElseThrow();
+    return new ReleasableFiles(review, step, rules, caseFile.journal().known());
+  }
+
+  private boolean keptReportBack(ReviewStatus review, PublicationEvent.ReleasePublished release) {
+    return entries.stream()
+        .anyMatch(
+            entry ->
+                entry.sequence() == release.draft()
+                    && entry.event() instanceof PublicationEvent.ReleasePrepared draft
+                    && files(review, release.step()).withholds(draft));
+  }
+
+  /**
+   * Returns when its report was first published. Something published in its place does not count.
+   */
   private Optional<LocalDate> published(ReviewStatus review) {
+    return publishedUnderOwnVersion(review)
+        .or(() -> review.settledEarlier(this::publishedUnderOwnVersion));
+  }
+
+  private Optional<LocalDate> publishedUnderOwnVersion(ReviewStatus review) {
     Set<String> steps = publishing(review.type()).map(Step::id).collect(Collectors.toSet());
     return entries.stream()
         .filter(
             entry ->
                 entry.event() instanceof PublicationEvent.ReleasePublished release
                     && release.review().equals(review.review())
-                    && steps.contains(release.step()))
+                    && steps.contains(release.step())
+                    && !keptReportBack(review, release))
         .map(entry -> entry.happened().day())
         .min(Comparator.naturalOrder())
         .or(
@@ -234,6 +260,7 @@ public final class CaseSummariser {
                 steps.stream()
                     .flatMap(step -> review.step(step).stream())
                     .filter(step -> step.doneOutside() && !step.undated())
+                    .filter(step -> !files(review, step.step().id()).isWithheld(step.outcome()))
                     .flatMap(step -> step.met().stream())
                     .map(EventTime::day)
                     .min(Comparator.naturalOrder()));

@@ -27,7 +27,7 @@ public enum Measure {
       "A full review concludes when its report is signed off, so one that ended unfinished is not counted."),
   REVIEWS_PUBLISHED(
       "Reviews published",
-      "Full reviews count on the day that they were published, even if later withdrawn."),
+      "Full reviews count on the day that their whole report was published, even if later withdrawn."),
   PASSED_ON(
       "Passed to another area",
       "Cases that another area agreed to lead in the period. They do not count as referrals."),
