@@ -103,7 +103,11 @@ record ActionWork(Visit visit) {
         visit.execute(
             new ActionCommand.RecordImpact(
                 action.action(), result, Answers.TEXT, Optional.empty()));
-        visit.world().tally().action(visit.reference(), action.action()).checked(visit.today());
+        visit
+            .world()
+            .tally()
+            .action(visit.reference(), action.action())
+            .checked(visit.today(), result);
       } else if (!checks && action.state().isOpen() && action.acceptedAt().isEmpty()) {
         report(
             visit.world(),

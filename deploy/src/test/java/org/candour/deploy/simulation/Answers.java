@@ -29,6 +29,7 @@ import org.candour.engine.validation.FactsAnswered;
 /** Invents facts and answers from what the framework says of each field. */
 record Answers(Dice dice, LocalDate today) {
   static final String TEXT = "Invented for the simulation.";
+  static final long PENCE = 100_000;
 
   private static final List<Integer> AGES = List.of(0, 4, 15, 17, 19, 23, 45, 80);
   private static final int DRAWS = 400;
@@ -135,7 +136,7 @@ record Answers(Dice dice, LocalDate today) {
       case WEB_ADDRESS -> new Value.Text("https://www.example.org/invented");
       case DAY, MOMENT -> new Value.Moment(new OnDate(today));
       case NUMBER -> new Value.Whole(dice.between(1, 3));
-      case MONEY -> new Value.Money(100_000);
+      case MONEY -> new Value.Money(PENCE);
       case PERSON -> new Value.Text("Ysolde Varnham");
       case CASES, DOCUMENT -> new Value.NotKnown();
       case TEXT -> new Value.Text(dice.words().map(UniqueWords::next).orElse(TEXT));

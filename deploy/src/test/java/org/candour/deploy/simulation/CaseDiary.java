@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
@@ -38,13 +42,20 @@ import org.candour.engine.validation.KnownEntry;
 final class CaseDiary {
   private final TalliedReview tallied;
   private final Map<Long, LocalDate> acts = new HashMap<>();
+  private final Set<String> chosen = new HashSet<>();
 
   CaseDiary(TalliedReview tallied) {
     this.tallied = tallied;
   }
 
-  void released(Step step, LocalDate day) {
-    if (PublicationRules.of(step).filter(rules -> rules.kind() == ReleaseKind.REVIEW).isPresent()
+  /** Counts a release unless its answer, or an earlier choice, kept the report back. */
+  void released(Step step, String answer, LocalDate day) {
+    if (PublicationRules.of(step)
+            .filter(rules -> rules.kind() == ReleaseKind.REVIEW)
+            .map(PublicationRules::withheldIf)
+            .filter(
+                withheld -> !withheld.contains(answer) && Collections.disjoint(withheld, chosen))
+            .isPresent()
         && day.isBefore(tallied.published)) {
       tallied.published = day;
     }
@@ -60,9 +71,35 @@ final class CaseDiary {
     tallied.limitMet = finished(underFirstLimit(review));
     tallied.signedOff = signedOff(review);
     tallied.closed = closed(review, today);
+    tallied.delays = review.delays();
+    noteChoices(state, review);
     review.steps().stream()
         .filter(StepStatus::doneOutside)
-        .forEach(status -> released(status.step(), finished(List.of(status))));
+        .forEach(status -> released(status.step(), "", finished(List.of(status))));
+  }
+
+  private void noteChoices(CaseState state, ReviewStatus review) {
+    tallied.answers.clear();
+    List<Field> coded =
+        review.type().questions().filter(field -> field.kind() == FieldKind.CHOICE).toList();
+    for (KnownEntry act : state.file().journal().active().toList()) {
+      for (Field question : coded) {
+        Value answer = act.event().answers().get(question.id());
+        if (answer != null && answer.open() instanceof Value.Choice choice) {
+          tallied.answers.put(
+              question.id(),
+              new TalliedReview.CodedAnswer(
+                  choice.option(), question.displayText(choice), acts.get(act.sequence())));
+        }
+      }
+    }
+    chosen.clear();
+    tallied.answers.values().forEach(answer -> chosen.add(answer.id()));
+    review.steps().forEach(status -> status.outcome().ifPresent(chosen::add));
+  }
+
+  boolean chose(String option) {
+    return chosen.contains(option);
   }
 
   /** Simulated meetings wait for a quorum, so none is inquorate. */
@@ -176,7 +213,7 @@ final class CaseDiary {
   /** A deadline at the next meeting moves with that meeting, even once the case is over. */
   void followCalendar(CaseState state) {
     ReviewStatus review = state.assessment().reviews().get(0);
-    tallied.limit = FirstLimit.of(review).map(FirstLimit::due).orElse(TalliedReview.NEVER);
+    tallied.limitedBy(FirstLimit.of(review));
     tallied.concerns = concerns(state, review);
   }
 }

@@ -1,13 +1,20 @@
 package org.candour.deploy.simulation;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.api.reporting.comparison.MeasuresResponse;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.document.write.chart.Chart;
+import org.candour.document.write.chart.StackedBars;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 
 /** Reads Compare and its downloads, if the reader may. */
 record ComparisonChecks(World world, Reading reading) {
@@ -27,6 +34,7 @@ record ComparisonChecks(World world, Reading reading) {
                                 ReviewCategories.of(review.type).contains(concept)
                                     || review
                                         .outcome
+                                        .filter(TalliedReview::leadsToReview)
                                         .filter(
                                             option ->
                                                 option
@@ -41,8 +49,12 @@ record ComparisonChecks(World world, Reading reading) {
   }
 
   private static void page(Comparison comparison, Reading reading) {
-    comparison.charts().forEach(reading.in("Compare")::expectChart);
-    comparison.charts().forEach(chart -> medians(chart, reading.in("Compare")));
+    Reading page = reading.in("Compare");
+    comparison.charts().stream()
+        .filter(chart -> !chart.topic().startsWith("Concerns"))
+        .forEach(chart -> chart(chart, page));
+    comparison.notes().forEach(page::expectSentences);
+    page.expectSentences(comparison.definitions(comparison.charts()));
     MeasuresResponse.Compared response = MeasuresResponse.of(comparison).partnerships().get(0);
     Reading api = reading.in("Compare API");
     api.expectRows(
@@ -55,34 +67,99 @@ record ComparisonChecks(World world, Reading reading) {
         Measure.DECISIONS);
   }
 
-  private static void medians(Chart chart, Reading reading) {
-    cell(chart, "Median calendar days to a decision")
-        .ifPresent(
-            shown -> reading.expectMedian(shown, Measure.DECISIONS, review -> review.decided));
-    cell(chart, "Median days to conclude")
-        .ifPresent(
-            shown ->
-                reading.expectMedian(shown, Measure.REVIEWS_CONCLUDED, TalliedReview::concluded));
-    cell(chart, "Median days to publish")
-        .ifPresent(
-            shown ->
-                reading.expectMedian(shown, Measure.REVIEWS_PUBLISHED, review -> review.published));
+  private static void chart(Chart chart, Reading reading) {
+    reading.expectSentences(chart.headline());
+    reading.expectSentences(chart.note());
+    table(chart.columns(), chart.rows(), reading);
+    if (chart.plot().orElse(null) instanceof StackedBars bars) {
+      bars.bars().forEach(bar -> bar(bars, bar, reading));
+    }
   }
 
-  private static Optional<String> cell(Chart chart, String heading) {
-    return Optional.of(chart.columns().indexOf(heading))
-        .filter(column -> column >= 0)
-        .map(column -> chart.rows().get(0).get(column));
+  private static void bar(StackedBars bars, StackedBars.Bar bar, Reading reading) {
+    long total = Math.round(bar.parts().stream().mapToDouble(StackedBars.Part::value).sum());
+    reading.expectEqual(bar.detail(), bar.detail().replaceAll("\\D", ""), total);
+    for (StackedBars.Part part : bar.parts()) {
+      String label = bars.legend().get(part.series()).label();
+      String count = String.valueOf(Math.round(part.value()));
+      cell(label, count, reading);
+      reading.expectEqual(
+          label,
+          part.text(),
+          part.text().endsWith("%") ? Math.round(100 * part.value() / total) + "%" : count);
+    }
+  }
+
+  /** Each row begins with the name of the partnership. */
+  private static void table(List<String> headings, List<List<String>> rows, Reading reading) {
+    for (List<String> row : rows) {
+      for (int column = 1; column < row.size(); column++) {
+        cell(headings.get(column), row.get(column), reading);
+      }
+    }
+  }
+
+  private static void cell(String heading, String shown, Reading reading) {
+    switch (heading) {
+      case "Median calendar days to a decision" ->
+          reading.expectMedian(shown, Measure.DECISIONS, review -> review.decided);
+      case "Median days to conclude" ->
+          reading.expectMedian(shown, Measure.REVIEWS_CONCLUDED, TalliedReview::concluded);
+      case "Median days to publish" ->
+          reading.expectMedian(shown, Measure.REVIEWS_PUBLISHED, review -> review.published);
+      case "Own limit" ->
+          reading.expectLimit(shown, Measure.REFERRALS, Measure.ON_TIME, Measure.LATE);
+      default ->
+          Stream.of(Measure.values())
+              .filter(measure -> measure.label().equals(heading))
+              .findFirst()
+              .ifPresentOrElse(
+                  measure -> reading.expect(shown, measure),
+                  () -> outcome(heading, shown, reading));
+    }
+  }
+
+  private static void outcome(String heading, String shown, Reading reading) {
+    Map<String, Long> outcomes =
+        Reading.frequencies(
+            reading
+                .reviews(Measure.DECISIONS)
+                .map(
+                    review ->
+                        review.outcome.stream()
+                            .flatMap(option -> option.concepts().stream())
+                            .filter(concept -> !concept.equals("joint-review"))
+                            .sorted()
+                            .findFirst()
+                            .orElse("other-or-not-recorded")));
+    String concept = heading.replace("Outcome: ", "").toLowerCase(Locale.UK).replace(' ', '-');
+    reading.expectEqual(heading, shown, Objects.toString(outcomes.get(concept), "no such figure"));
+  }
+
+  /** Its pictures are those of the page. */
+  private static void passage(Passage passage, Reading reading) {
+    if (passage instanceof Passage.Table table) {
+      table(table.heads(), table.rows(), reading);
+    } else if (passage instanceof Passage.KeyFigures key) {
+      key.figures()
+          .forEach(figure -> reading.expectSentences(figure.value() + " " + figure.caption()));
+    } else if (!(passage instanceof Passage.Picture)) {
+      PlainPassages.texts(passage)
+          .filter(text -> !text.startsWith("The commonest concern"))
+          .forEach(reading::expectSentences);
+    }
   }
 
   void downloads() {
     compare(Comparison.ALL_TYPES)
         .ifPresent(
             all -> {
-              reading.in("Comparison paper").expectPaper(all.toPaper());
-              reading
-                  .in("Comparison spreadsheet")
-                  .expectRows(Reading.sheet(all.toSpreadsheet(Measure.REFERRALS), "Figures"), 2);
+              all.toPaper()
+                  .passages()
+                  .forEach(passage -> passage(passage, reading.in("Comparison paper")));
+              Reading.sheet(all.toSpreadsheet(Measure.REFERRALS), "Figures")
+                  .forEach(
+                      row -> cell(row.get(2), row.get(3), reading.in("Comparison spreadsheet")));
             });
   }
 

@@ -3,8 +3,10 @@ package org.candour.deploy.simulation;
 import java.time.LocalDate;
 import java.time.Month;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -48,6 +50,12 @@ final class FigureChecks {
     for (ReportPeriod year : years) {
       Reading reading = reading(all.get(turn++ % all.size()), year);
       new BoardChecks(world, reading).downloads();
+      TenantUser manager = world.cast().manager();
+      new ReviewLogChecks(reading(manager, year).in("Review log"))
+          .check(
+              new BoardOverviewService(world.services().queries())
+                  .log(manager, Optional.of(year.id()))
+                  .orElseThrow());
       new ComparisonChecks(world, reading).downloads();
     }
     for (ReportPeriod quarter : periods(ReportPeriod.QUARTER, since)) {

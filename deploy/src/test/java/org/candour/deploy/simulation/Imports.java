@@ -27,6 +27,7 @@ import org.candour.document.read.table.Row;
 import org.candour.document.read.table.Sheet;
 import org.candour.document.read.table.TableFile;
 import org.candour.domain.body.Agency;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
@@ -122,15 +123,25 @@ final class Imports {
   private void decide(TalliedReview review, LocalDate day) {
     review.decided = day;
     review.limitMet = day;
-    review.limit =
+    measure(review);
+  }
+
+  /** An imported review is measured against the newest version of the policy. */
+  void measure(TalliedReview review) {
+    review.limitedBy(
         world
             .services()
             .queries()
-            .read(manager(), request -> request.data().calendar())
-            .flatMap(
-                calendar -> FirstLimit.of(review.type, review.received, Optional.empty(), calendar))
-            .map(FirstLimit::due)
-            .orElse(TalliedReview.NEVER);
+            .read(
+                manager(),
+                request -> {
+                  List<Framework> versions = request.data().history().versions();
+                  ReviewType newest =
+                      versions.get(versions.size() - 1).reviews().get(review.type.id());
+                  return FirstLimit.of(
+                      newest, review.received, Optional.empty(), request.data().calendar());
+                })
+            .orElseThrow());
   }
 
   private String save(String reference, TalliedReview review) {
@@ -177,7 +188,7 @@ final class Imports {
       List<String> row = new ArrayList<>(List.of(reference, wording, agency.name(), cell(due)));
       if (table.size() == 1) {
         action.became(TalliedAction.State.DONE, due.plusDays(40));
-        action.checked(due.plusDays(90));
+        action.checked(due.plusDays(90), ActionPlanEvent.ImpactChecked.Result.IMPROVED);
         row.addAll(
             List.of(
                 "Reported as done", cell(due.plusDays(40)), "Improved", cell(due.plusDays(90))));

@@ -1,15 +1,24 @@
 package org.candour.deploy.simulation;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.journal.ActionPlanEvent;
 
-/** A way in which a headline states a figure, which is the sum of these measures. */
-record Phrase(Pattern pattern, List<Measure> measures) {
+/** A way in which a headline states a figure, with how the tally counts it. */
+record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
+  static final List<Measure> EVERY_ACTION =
+      List.of(
+          Measure.ACTIONS_COMPLETED,
+          Measure.ACTIONS_OPEN,
+          Measure.ACTIONS_OVERDUE,
+          Measure.ACTIONS_NOT_COMPLETED);
+
   private static final String MET = " [^.\\d]*(reviews?|referrals?) [\\w ]*(on time|within \\d)";
-
-  static final Phrase ON_TIME = of("# of \\d+" + MET, Measure.ON_TIME);
 
   static final List<Phrase> ALL =
       List.of(
@@ -21,7 +30,7 @@ record Phrase(Pattern pattern, List<Measure> measures) {
           of("# referrals? (was|were) still open", Measure.OPEN),
           of("We held # rapid reviews?([,.]|$)", Measure.DECISIONS),
           of("# decisions? made", Measure.DECISIONS),
-          ON_TIME,
+          of("# of \\d+" + MET, Measure.ON_TIME),
           of("of #" + MET, Measure.ON_TIME, Measure.LATE),
           of("and dropped #", Measure.ACTIONS_NOT_COMPLETED),
           of("# referrals? considered late", Measure.LATE),
@@ -39,17 +48,111 @@ record Phrase(Pattern pattern, List<Measure> measures) {
               Measure.ACTIONS_OVERDUE),
           of("(?<!of )#( of \\d+)? actions? (\\w+ )?overdue", Measure.ACTIONS_OVERDUE),
           of("# overdue action", Measure.ACTIONS_OVERDUE),
-          of("# actions? we checked", Measure.IMPACT_CHECKED));
+          of("# actions? we checked", Measure.IMPACT_CHECKED),
+          of("We completed \\d+ of #", EVERY_ACTION.toArray(Measure[]::new)),
+          of("# actions? (was|were) in progress", Measure.ACTIONS_OPEN),
+          of("^# decisions?\\.?$", Measure.DECISIONS),
+          of("^# referral missed its limit", Measure.LATE),
+          of("missed its own limit in \\d+ of #", Measure.ON_TIME, Measure.LATE),
+          reviews(
+              "began the period with #",
+              (reading, review) -> review.received.isBefore(reading.period().first()),
+              Measure.OPEN,
+              Measure.CLOSED),
+          reviews("# led to an? ", (reading, review) -> review.isStatutory(), Measure.DECISIONS),
+          reviews(
+              "\\d{4}, # (rapid reviews?|[^.\\d]*referrals?) (was|were) overdue",
+              (reading, review) ->
+                  review.limit.isBefore(reading.end()) && review.limitMet.isAfter(reading.end()),
+              Measure.OPEN),
+          reviews(
+              "# ha(s|ve) since been withdrawn",
+              (reading, review) -> review.isWithdrawn(),
+              Measure.REVIEWS_PUBLISHED),
+          reviews(
+              "# published reports? \\w+ then withdrawn",
+              (reading, review) -> !review.withdrawn.isAfter(reading.end()),
+              Measure.REVIEWS_PUBLISHED),
+          reviews(
+              "# referrals? with no decision in the period",
+              (reading, review) -> !reading.period().contains(review.decided),
+              Measure.ON_TIME,
+              Measure.LATE),
+          reviews(
+              "# decisions? without a time limit",
+              (reading, review) -> review.limit.equals(TalliedReview.NEVER),
+              Measure.DECISIONS),
+          reviews(
+              "# decisions? whose time limit was still running",
+              (reading, review) ->
+                  !review.limit.equals(TalliedReview.NEVER)
+                      && review.measured().isAfter(reading.end()),
+              Measure.DECISIONS),
+          reviews(
+              "# decisions? whose time limit was met or missed in another",
+              (reading, review) -> review.measured().isBefore(reading.period().first()),
+              Measure.DECISIONS),
+          counting(
+              "We (?:have published|also describe) # [^.]* since",
+              reading -> reading.publishedSince().count()),
+          counting(
+              "# of \\d+ actions? we checked",
+              reading ->
+                  reading
+                      .impacts()
+                      .filter(ActionPlanEvent.ImpactChecked.Result.IMPROVED::equals)
+                      .count()),
+          counting("We agreed # actions? in", Reading::agreedBefore),
+          counting(
+              "decided not to act on #",
+              reading ->
+                  reading
+                      .everyReview()
+                      .flatMap(review -> review.declined.stream())
+                      .filter(reading.period()::contains)
+                      .count()),
+          counting(
+              "# reviews? \\w+ still delayed",
+              reading -> reading.delaysSince(reading.end().plusDays(1)).count()),
+          counting(
+              "typically publishes # day",
+              reading ->
+                  Math.round(
+                      reading
+                          .median(Measure.REVIEWS_PUBLISHED, review -> review.published)
+                          .orElse(0))));
 
   private static Phrase of(String words, Measure... measures) {
-    return new Phrase(
-        Pattern.compile(words.replace("#", "\\b(\\d+|[Nn]o|the only)\\b")), List.of(measures));
+    return counting(words, reading -> reading.counted(measures).size());
   }
 
-  Stream<String> numbersIn(String text) {
-    return pattern
-        .matcher(text)
-        .results()
-        .map(found -> found.group(1).replaceFirst("[Nn]o", "0").replace("the only", "1"));
+  private static Phrase reviews(
+      String words, BiPredicate<Reading, TalliedReview> wanted, Measure... among) {
+    return counting(
+        words,
+        reading -> reading.reviews(among).filter(review -> wanted.test(reading, review)).count());
+  }
+
+  /** The words are a regular expression in which # is the figure, and the first group. */
+  static Phrase counting(String words, ToLongFunction<Reading> tallied) {
+    return new Phrase(Pattern.compile(words.replace("#", "\\b(\\d+|[Nn]o|the only)\\b")), tallied);
+  }
+
+  /** Writes a share such as "both actions" as "2 of 2 actions". */
+  static String inDigits(String text) {
+    return text.replaceAll("\\bboth (?=action|review|referral)", "2 of 2 ")
+        .replaceAll("the only (?=action|review|referral)", "1 of 1 ")
+        .replaceAll("\\ball (\\d+) ", "$1 of $1 ");
+  }
+
+  /** Checks each use of it in a text, and returns where the figures begin. */
+  List<Integer> check(Reading reading, String text) {
+    List<Integer> starts = new ArrayList<>();
+    for (MatchResult found : pattern.matcher(text).results().toList()) {
+      String number = found.group(1).replaceFirst("[Nn]o", "0").replace("the only", "1");
+      reading.expectEqual("“" + found.group() + "”", number, tallied.applyAsLong(reading));
+      starts.add(found.start(1));
+    }
+    return starts;
   }
 }

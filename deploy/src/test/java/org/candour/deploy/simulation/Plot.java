@@ -3,6 +3,7 @@ package org.candour.deploy.simulation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -23,11 +24,24 @@ final class Plot {
 
   private final Dice dice;
   private final Depth depth;
+  private final Optional<String> favourite;
   private int setbacksLeft = 3;
 
   Plot(Dice dice, Depth depth) {
+    this(dice, depth, Optional.empty());
+  }
+
+  /**
+   * @param favourite an outcome or coded answer that people choose wherever it is offered
+   */
+  Plot(Dice dice, Depth depth, Optional<String> favourite) {
     this.dice = dice;
     this.depth = depth;
+    this.favourite = favourite;
+  }
+
+  Optional<String> favourite(List<String> offered) {
+    return favourite.filter(offered::contains);
   }
 
   /** Decides whether work is sent back or disputed now. A case has few setbacks, so it can end. */
@@ -63,7 +77,7 @@ final class Plot {
                   .thenComparingLong(id -> -work(type, step, id));
           case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
         });
-    return outcomes;
+    return favourite(ids).map(List::of).orElse(outcomes);
   }
 
   private static boolean isLearningReview(Step step, String outcome) {

@@ -11,6 +11,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.tasks.Task;
 
@@ -55,7 +56,11 @@ record PublicationWork(Visit visit) {
                 false,
                 address,
                 visit.answers(release.questions(visit.facts()), option)));
-        visit.world().tally().diary(visit.reference()).released(visit.step(), visit.today());
+        visit
+            .world()
+            .tally()
+            .diary(visit.reference())
+            .released(visit.step(), option, visit.today());
         yield "released";
       }
     };
@@ -76,8 +81,13 @@ record PublicationWork(Visit visit) {
     String step = visit.task().step();
     List<String> options =
         ((Step.Obligation) visit.step()).answers().stream().map(Option::id).toList();
+    Optional<String> answer =
+        visit.plot().favourite(options).or(() -> options.stream().findFirst());
+    ReleasableFiles releasable =
+        ReleasableFiles.of(
+            visit.review(), step, release.rules(), visit.reloaded().view().history());
     List<Long> files =
-        release.offered().stream().limit(1).map(offered -> offered.file().sequence()).toList();
+        releasable.all(answer).stream().limit(1).map(ReleasableFiles.Releasable::sequence).toList();
     if (files.isEmpty()
         && release.rules().document().isEmpty()
         && !release.rules().toEveryAgency()) {
@@ -90,7 +100,7 @@ record PublicationWork(Visit visit) {
                 new PublicationCommand.PrepareRelease(
                     review,
                     step,
-                    options.stream().findFirst(),
+                    answer,
                     files,
                     "A simulated review",
                     Answers.TEXT + " " + visit.dice().between(0, 999),

@@ -2,15 +2,21 @@ package org.candour.deploy.simulation;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.Month;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.figures.Measure;
@@ -20,7 +26,10 @@ import org.candour.document.write.chart.Chart;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.Delay;
 
 /** One person reading one place's figures for a period, with the tally beside them. */
 record Reading(
@@ -30,6 +39,17 @@ record Reading(
     TenantUser reader,
     ReportPeriod period,
     Tally.Scope scope) {
+
+  /** A figure is the first group. Dates and the small-number threshold are not figures. */
+  private static final Pattern FIGURE =
+      Pattern.compile(
+          "(?i)(?:\\d+ )?(?:"
+              + Stream.of(Month.values()).map(Month::name).collect(Collectors.joining("|"))
+              + ") \\d{4}|\\d{4} to \\d{4}|fewer than 5|(\\d+)");
+
+  private static final Pattern LIMIT = Pattern.compile("within (\\d+ (?:working )?\\w+)");
+  private static final Pattern LEADING_THEME =
+      Pattern.compile("“([^”]+)” (?:was the most common|came up most)");
 
   Reading in(String other) {
     return new Reading(tally, findings, other, reader, period, scope);
@@ -43,6 +63,82 @@ record Reading(
     return Stream.of(measures)
         .flatMap(measure -> tally.counted(measure, period, scope).stream())
         .toList();
+  }
+
+  LocalDate end() {
+    return tally.end(period);
+  }
+
+  Stream<TalliedReview> reviews(Measure... measures) {
+    return counted(measures).stream().map(tally::review);
+  }
+
+  Stream<TalliedReview> everyReview() {
+    return tally.reviews(scope);
+  }
+
+  Stream<TalliedAction> actions() {
+    return tally.actions(scope);
+  }
+
+  Stream<ActionPlanEvent.ImpactChecked.Result> impacts() {
+    return actions().flatMap(action -> action.impact(period).stream());
+  }
+
+  long agreedBefore() {
+    return actions().map(TalliedAction::agreed).filter(period.previous()::contains).count();
+  }
+
+  /** Returns the period's full reviews that were published after it, and are still public. */
+  Stream<TalliedReview> publishedSince() {
+    return reviews(Measure.REVIEWS_CONCLUDED, Measure.REVIEWS_UNDER_WAY)
+        .filter(
+            review ->
+                review.published.isAfter(end())
+                    && !review.published.equals(TalliedReview.NEVER)
+                    && !review.isWithdrawn());
+  }
+
+  Stream<DelayKind> delays() {
+    return delaysSince(period.first());
+  }
+
+  /** Returns each review's latest delay by the period's end, unless that ended before a day. */
+  Stream<DelayKind> delaysSince(LocalDate day) {
+    return reviews(Measure.OPEN, Measure.CLOSED)
+        .flatMap(
+            review ->
+                review.delays.stream()
+                    .filter(
+                        delay ->
+                            !delay.since().isAfter(end())
+                                && !delay.ended().orElse(TalliedReview.NEVER).isBefore(day))
+                    .max(Comparator.comparing(Delay::since))
+                    .stream())
+        .map(Delay::kind);
+  }
+
+  static Map<String, Long> frequencies(Stream<String> labels) {
+    return labels.collect(
+        Collectors.groupingBy(label -> label, TreeMap::new, Collectors.counting()));
+  }
+
+  /** Compares two values as text. */
+  void expectEqual(String what, Object shown, Object tallied) {
+    if (tallied.toString().matches("(?s).*[1-9].*")) {
+      findings.compared(place);
+    }
+    require(
+        shown.toString().equals(tallied.toString()),
+        "%s is %s, but the tally has %s".formatted(what, shown, tallied));
+  }
+
+  /** Expects the same values, in any order. */
+  void expectSame(String what, Stream<?> shown, Stream<?> tallied) {
+    expectEqual(
+        what,
+        shown.map(Object::toString).sorted().toList(),
+        tallied.map(Object::toString).sorted().toList());
   }
 
   /** Expects a number to be the sum of these measures. */
@@ -95,67 +191,96 @@ record Reading(
     return rows.stream().mapToInt(row -> Integer.parseInt(row.get(column))).sum();
   }
 
-  /** Expects the median of the days from referral to a milestone, for what a measure counts. */
-  void expectMedian(String shown, Measure measure, Function<TalliedReview, LocalDate> milestone) {
+  /** Returns the median of the days from referral to a milestone, for what a measure counts. */
+  OptionalDouble median(Measure measure, Function<TalliedReview, LocalDate> milestone) {
     long[] days =
         counted(measure).stream()
             .map(tally::review)
             .mapToLong(review -> ChronoUnit.DAYS.between(review.received, milestone.apply(review)))
             .sorted()
             .toArray();
-    OptionalDouble median =
-        Arrays.stream(days)
-            .skip(Math.max(0, days.length - 1) / 2)
-            .limit(2L - days.length % 2)
-            .average();
+    return Arrays.stream(days)
+        .skip(Math.max(0, days.length - 1) / 2)
+        .limit(2L - days.length % 2)
+        .average();
+  }
+
+  void expectMedian(String shown, Measure measure, Function<TalliedReview, LocalDate> milestone) {
+    OptionalDouble median = median(measure, milestone);
     median.ifPresent(any -> findings.compared("Medians"));
     require(
         median.equals(
             shown.equals("None")
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(Double.parseDouble(shown))),
-        "the median for %s is %s, but the days are %s"
-            .formatted(measure, shown, Arrays.toString(days)));
+        "the median for %s is %s, but the tally has %s".formatted(measure, shown, median));
+  }
+
+  private Map<String, Long> themes() {
+    return frequencies(
+        everyReview()
+            .flatMap(review -> review.themes.entrySet().stream())
+            .filter(theme -> theme.getValue().stream().anyMatch(period::contains))
+            .map(Map.Entry::getKey));
   }
 
   /** Expects rows that begin with a theme and end with its number of reviews. */
   void expectThemes(List<List<String>> rows) {
-    Map<String, Integer> tallied = new TreeMap<>();
-    tally
-        .reviews(scope)
-        .flatMap(review -> review.themes.entrySet().stream())
-        .filter(theme -> theme.getValue().stream().anyMatch(period::contains))
-        .forEach(theme -> tallied.merge(theme.getKey(), 1, Integer::sum));
-    Map<String, Integer> shown = new TreeMap<>();
-    rows.forEach(row -> shown.put(row.get(0), Integer.valueOf(row.get(row.size() - 1))));
+    Map<String, Long> tallied = themes();
+    Map<String, Long> shown = new TreeMap<>();
+    rows.forEach(row -> shown.put(row.get(0), Long.valueOf(row.get(row.size() - 1))));
     shown.values().removeIf(count -> count == 0);
     tallied.keySet().forEach(any -> findings.compared("Themes"));
     require(shown.equals(tallied), "the themes are " + shown + ", but the tally has " + tallied);
   }
 
-  void expectSpending(String pounds) {
-    long pence =
-        tally
-            .reviews(scope)
-            .flatMap(review -> review.spending.entrySet().stream())
-            .filter(day -> period.contains(day.getKey()))
-            .mapToLong(Map.Entry::getValue)
-            .sum();
-    if (pence != 0) {
-      findings.compared("Money");
-    }
-    require(
-        new BigDecimal(pounds.replaceAll("[£,]", "")).movePointRight(2).longValueExact() == pence,
-        "reviews cost " + pounds + ", but the tally has " + pence + " pence");
-  }
-
   /** Checks every {@link Phrase} in a text. */
   void expectPhrases(String text) {
-    for (Phrase phrase : Phrase.ALL) {
-      phrase
-          .numbersIn(text)
-          .forEach(number -> expect(number, phrase.measures().toArray(Measure[]::new)));
+    Phrase.ALL.forEach(phrase -> phrase.check(this, text));
+  }
+
+  void expectSentences(String text) {
+    expectSentences(text, List.of());
+  }
+
+  /** Checks every figure in a text. One that no phrase accounts for is a fault. */
+  void expectSentences(String text, List<Phrase> own) {
+    String plain =
+        Phrase.inDigits(text)
+            .replaceAll(
+                "(It has|They have)(?= since been withdrawn)",
+                counted(Measure.REVIEWS_PUBLISHED).size() + " have");
+    Set<Integer> known = new HashSet<>();
+    Stream.concat(Phrase.ALL.stream(), own.stream())
+        .forEach(phrase -> known.addAll(phrase.check(this, plain)));
+    for (MatchResult limit : LIMIT.matcher(plain).results().toList()) {
+      expectLimit(limit.group(1), Measure.ON_TIME, Measure.LATE);
+      known.add(limit.start(1));
     }
+    LEADING_THEME.matcher(plain).results().forEach(found -> expectLeading(found.group(1)));
+    require(
+        FIGURE
+            .matcher(plain)
+            .results()
+            .allMatch(found -> found.group(1) == null || known.contains(found.start())),
+        "the tally does not know every figure in “" + text + "”");
+  }
+
+  /** Expects a length of time to be the limit of one of these reviews. */
+  void expectLimit(String shown, Measure... measures) {
+    List<String> limits = reviews(measures).map(review -> review.limitLength).toList();
+    require(
+        limits.contains(shown) || limits.contains(shown.replaceFirst("s$", "")),
+        "the limit is " + shown + ", but the tally has " + limits);
+  }
+
+  private void expectLeading(String theme) {
+    Map<String, Long> themes = themes();
+    expectSame(
+        "the most common theme",
+        Stream.of(theme),
+        themes.keySet().stream()
+            .filter(other -> themes.get(other) >= themes.getOrDefault(theme, 0L)));
   }
 
   void expectChart(Chart chart) {

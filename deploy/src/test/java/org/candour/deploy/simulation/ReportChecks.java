@@ -1,9 +1,11 @@
 package org.candour.deploy.simulation;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.api.reporting.periodreports.PeriodReportResponse;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -21,21 +23,14 @@ import org.candour.domain.time.ReportPeriod;
 
 /** Sends and reads the annual and highlight reports. */
 final class ReportChecks {
-  /** The measure in each row of a table, by the table's title. */
-  private static final Map<String, List<Measure>> ROWS =
-      Map.of(
-          "Referrals", List.of(Measure.REFERRALS, Measure.CLOSED, Measure.OPEN),
-          "Timeliness of reviews that have a time limit", List.of(Measure.ON_TIME, Measure.LATE),
+  /** The tables that are the same for every reader, by title. */
+  private static final Set<String> COMPARED =
+      Set.of(
+          "Referrals",
+          "Decisions",
+          "Timeliness of reviews that have a time limit",
           "Actions",
-              List.of(
-                  Measure.ACTIONS_COMPLETED,
-                  Measure.ACTIONS_OPEN,
-                  Measure.ACTIONS_OVERDUE,
-                  Measure.ACTIONS_NOT_COMPLETED));
-
-  /** The measure that a table's rows add up to. */
-  private static final Map<String, Measure> BREAKDOWNS =
-      Map.of("Decisions", Measure.DECISIONS, "Impact of completed actions", Measure.IMPACT_CHECKED);
+          "Impact of completed actions");
 
   private final World world;
   private final PeriodReportService reports;
@@ -148,9 +143,7 @@ final class ReportChecks {
             view.brief().stream(),
             view.sections().stream()
                 .flatMap(section -> section.tables().stream())
-                .filter(
-                    table ->
-                        ROWS.containsKey(table.title()) || BREAKDOWNS.containsKey(table.title())))
+                .filter(table -> COMPARED.contains(table.title())))
         .flatMap(table -> table.rows().stream())
         .toList();
   }
@@ -158,9 +151,11 @@ final class ReportChecks {
   /** The API's response is read, because it has the page's tables cell for cell. */
   private void expect(Reading reading, PeriodReportView view) {
     for (PeriodReportResponse.SectionResponse section : PeriodReportResponse.of(view).sections()) {
-      Reading part =
-          reading.of(scope(view, List.of(view.section(section.id()).orElseThrow().template())));
-      section.tables().forEach(table -> expect(part, table));
+      PeriodReportTemplate.Section template = view.section(section.id()).orElseThrow().template();
+      Reading part = reading.of(scope(view, List.of(template)));
+      section
+          .tables()
+          .forEach(table -> new ReportTableChecks(world, part, template, table).check());
     }
     List<PeriodReportTemplate.Section> counting =
         view.template().sections().stream().filter(section -> !section.shows().isEmpty()).toList();
@@ -169,41 +164,35 @@ final class ReportChecks {
         .ifPresent(
             brief -> {
               Reading inBrief = reading.of(scope(view, counting));
-              inBrief.expectPhrases(brief.headline());
+              inBrief.expectSentences(brief.headline() + brief.note(), publishedByPart(view));
               brief.rows().stream()
                   .map(cells -> String.join(" ", cells))
-                  .forEach(inBrief::expectPhrases);
+                  .forEach(inBrief::expectSentences);
             });
+    reading.expectSentences(view.definitions());
   }
 
-  private static void expect(Reading reading, PeriodReportResponse.TableResponse table) {
-    List<List<String>> rows =
-        table.lines().stream().map(PeriodReportResponse.LineResponse::cells).toList();
-    List<Measure> measures = ROWS.getOrDefault(table.title(), List.of());
-    for (int row = 0; row < measures.size(); row++) {
-      reading.expect(rows.isEmpty() ? "0" : rows.get(row).get(1), measures.get(row));
+  private static List<Phrase> publishedByPart(PeriodReportView view) {
+    List<Phrase> phrases = new ArrayList<>();
+    for (PeriodReportTemplate.Part part : view.template().parts()) {
+      Tally.Scope scope =
+          scope(
+              view,
+              view.template().sections().stream()
+                  .filter(
+                      section ->
+                          section.part().equals(Optional.of(part.id()))
+                              && !section.shows().isEmpty())
+                  .toList());
+      part.about()
+          .map(
+              whom ->
+                  Phrase.counting(
+                      "# about " + whom,
+                      reading -> reading.of(scope).counted(Measure.REVIEWS_PUBLISHED).size()))
+          .ifPresent(phrases::add);
     }
-    if (BREAKDOWNS.containsKey(table.title())) {
-      reading.expect(Reading.sum(rows, 1), BREAKDOWNS.get(table.title()));
-    }
-    if (table.title().equals("Actions by agency") && !rows.isEmpty()) {
-      reading.expectColumns(table.columns(), rows.subList(0, rows.size() - 1));
-      reading.expectColumns(table.columns(), rows.subList(rows.size() - 1, rows.size()));
-    }
-    if (table.title().equals("Most common themes")) {
-      reading.expectThemes(rows);
-    }
-    if (table.title().equals("Cost of reviews")) {
-      reading.expectSpending(rows.isEmpty() ? "0" : rows.get(rows.size() - 1).get(2));
-    }
-    // These headlines have a sentence for each type of review.
-    if (measures.contains(Measure.ON_TIME)) {
-      reading.expect(
-          Phrase.ON_TIME.numbersIn(table.headline().orElse("")).mapToInt(Integer::parseInt).sum(),
-          Measure.ON_TIME);
-    } else {
-      table.headline().ifPresent(reading::expectPhrases);
-    }
+    return phrases;
   }
 
   private static Tally.Scope scope(

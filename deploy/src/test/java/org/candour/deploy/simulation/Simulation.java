@@ -42,13 +42,15 @@ final class Simulation {
               "the steps need what it erases",
               List.of(Event.VALUES_ERASED)));
 
-  /** Those of them whose effect on the figures the tally knows. */
+  /** Those of them that can strike at random while figures are tallied. */
   static final List<Event> TALLIED_EVENTS =
       Event.without(
           EVENTS,
           Map.of(
-              "the tally follows one review, under one version",
-              List.of(Event.REVIEW_OPENED, Event.CASE_MOVED)));
+              "the tally follows one review",
+              List.of(Event.REVIEW_OPENED),
+              "a test chooses its moment, because it changes the policy for every case",
+              List.of(Event.CASE_MOVED)));
 
   private static final int ACTS_PER_EVENT = 6;
   private static final int MOST_EVENTS = 8;
@@ -110,7 +112,10 @@ final class Simulation {
 
   /** Adds a review that has already got so far, as a share of its steps. */
   void bringIn(ReviewType type, double share) {
-    Plot plot = new Plot(world.dice(), Plot.Depth.DEEP);
+    bringIn(type, share, new Plot(world.dice(), Plot.Depth.DEEP));
+  }
+
+  void bringIn(ReviewType type, double share, Plot plot) {
     EarlierWork earlier = EarlierWork.of(world, plot, type, world.clock().today());
     List<PastStep> all = earlier.steps();
     List<PastStep> done = all.subList(0, (int) (all.size() * share));
@@ -133,6 +138,10 @@ final class Simulation {
   }
 
   String refer(ReviewType type, Plot.Depth depth) {
+    return refer(type, new Plot(world.dice(), depth));
+  }
+
+  String refer(ReviewType type, Plot plot) {
     Map<String, Value> facts = world.answers().facts(world.framework(), type);
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
@@ -145,9 +154,7 @@ final class Simulation {
                 options ->
                     world.casework().cases().refer(world.cast().manager(), referral, options))
             .reference();
-    note(
-        begin(reference, new Plot(world.dice(), depth), type, world.clock().today()),
-        "Referred for " + type.id());
+    note(begin(reference, plot, type, world.clock().today()), "Referred for " + type.id());
     return reference;
   }
 
@@ -165,6 +172,13 @@ final class Simulation {
 
   void resume(String reference) {
     live.add(new LiveCase(reference, new Plot(world.dice(), Plot.Depth.SHALLOW)));
+  }
+
+  /** People leave a case alone until a day has passed. */
+  void rest(String reference, LocalDate day) {
+    live.stream()
+        .filter(each -> each.reference.equals(reference))
+        .forEach(each -> each.idleUntil = LondonTime.endOf(day));
   }
 
   /** People stop working on a case. */

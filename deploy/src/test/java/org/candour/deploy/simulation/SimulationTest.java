@@ -1,14 +1,22 @@
 package org.candour.deploy.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepGraph;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +90,51 @@ class SimulationTest {
                 "-two-years",
                 world -> Observer.NONE,
                 (world, simulation, figures) -> new TwoYears(world, simulation, figures).play()));
+  }
+
+  @TestFactory
+  @Tag("long")
+  Stream<DynamicTest> and_a_report_that_is_kept_back_does_not_count_as_published() {
+    return inEach(
+        Policy.distinct(),
+        (policy, seed) ->
+            play(
+                policy,
+                seed,
+                "-publication",
+                world -> Observer.NONE,
+                SimulationTest::publishInEachWay));
+  }
+
+  private static void publishInEachWay(World world, Simulation simulation, FigureChecks figures) {
+    for (ReviewType type : world.reviewTypes()) {
+      for (String way : waysToPublish(type)) {
+        Plot plot = new Plot(world.dice(), Plot.Depth.DEEP, Optional.of(way));
+        simulation.bringIn(type, 1, plot);
+        String reference = simulation.refer(type, plot);
+        simulation.finish();
+        assertThat(world.tally().diary(reference).chose(way))
+            .as("%s in %s", way, reference)
+            .isTrue();
+      }
+    }
+    figures.check();
+  }
+
+  /** Returns every option of each choice that can keep a report back. */
+  private static List<String> waysToPublish(ReviewType type) {
+    List<String> withheld =
+        type.steps().stream()
+            .flatMap(step -> PublicationRules.of(step).stream())
+            .flatMap(rules -> rules.withheldIf().stream())
+            .toList();
+    return Stream.concat(
+            type.steps().stream().map(StepGraph::outcomes), type.questions().map(Field::options))
+        .map(options -> options.stream().map(Option::id).toList())
+        .filter(ids -> !Collections.disjoint(ids, withheld))
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 
   private interface Run {

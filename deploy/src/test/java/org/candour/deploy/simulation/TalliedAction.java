@@ -1,12 +1,12 @@
 package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.time.ReportPeriod;
 
 /** What the simulation did to one action, day by day. */
@@ -24,7 +24,8 @@ final class TalliedAction {
 
   private final NavigableMap<LocalDate, LocalDate> due = new TreeMap<>();
   private final NavigableMap<LocalDate, State> states = new TreeMap<>();
-  private final List<LocalDate> checks = new ArrayList<>();
+  private final NavigableMap<LocalDate, ActionPlanEvent.ImpactChecked.Result> checks =
+      new TreeMap<>();
 
   TalliedAction(String agency, LocalDate agreed, LocalDate by) {
     this.agency = agency;
@@ -43,8 +44,23 @@ final class TalliedAction {
     }
   }
 
-  void checked(LocalDate day) {
-    checks.add(day);
+  void checked(LocalDate day, ActionPlanEvent.ImpactChecked.Result result) {
+    checks.put(day, result);
+  }
+
+  /** Returns the result of its last check in a period. */
+  Optional<ActionPlanEvent.ImpactChecked.Result> impact(ReportPeriod period) {
+    return Optional.ofNullable(checks.floorKey(period.last()))
+        .filter(period::contains)
+        .map(checks::get);
+  }
+
+  LocalDate agreed() {
+    return states.firstKey();
+  }
+
+  Optional<State> stateOn(LocalDate day) {
+    return Optional.ofNullable(states.floorEntry(day)).map(Map.Entry::getValue);
   }
 
   /** Whether a measure counts it in a period that has run until {@code end}. */
@@ -64,7 +80,7 @@ final class TalliedAction {
           last.getValue() == State.DROPPED && period.contains(last.getKey());
       case ACTIONS_OPEN -> last.getValue() == State.OPEN && !pastDue;
       case ACTIONS_OVERDUE -> last.getValue() == State.OPEN && pastDue;
-      case IMPACT_CHECKED -> checks.stream().anyMatch(period::contains);
+      case IMPACT_CHECKED -> impact(period).isPresent();
       default -> false;
     };
   }

@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,8 @@ import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.Delay;
+import org.candour.engine.progress.FirstLimit;
 
 /**
  * The days on which things happened to one referral, and what each measure's sentence makes of
@@ -24,6 +27,8 @@ final class TalliedReview {
   private static final Set<String> FULL_REVIEWS =
       Set.of("statutory-review", "discretionary-statutory-review", "learning-review");
 
+  record CodedAnswer(String id, String label, LocalDate day) {}
+
   final ReviewType type;
   LocalDate received;
   Optional<DecisionOption> outcome = Optional.empty();
@@ -34,6 +39,15 @@ final class TalliedReview {
   LocalDate published = NEVER;
   LocalDate closed = NEVER;
   LocalDate passedOn = NEVER;
+  LocalDate withdrawn = NEVER;
+  String limitLength = "None";
+  List<Delay> delays = List.of();
+
+  /** The days on which a recommendation was not accepted. */
+  final List<LocalDate> declined = new ArrayList<>();
+
+  /** The latest answer to each coded question, by its id. */
+  final Map<String, CodedAnswer> answers = new HashMap<>();
 
   /** The days on which each of a scrutineer's concerns arose. */
   Map<Measure, List<LocalDate>> concerns = Map.of();
@@ -51,6 +65,36 @@ final class TalliedReview {
 
   LocalDate concluded() {
     return Collections.min(List.of(signedOff, published));
+  }
+
+  void limitedBy(Optional<FirstLimit> first) {
+    limit = first.map(FirstLimit::due).orElse(NEVER);
+    limitLength = first.map(FirstLimit::lengthText).orElse("None");
+  }
+
+  /** Returns the day on which it met or missed its first time limit, or is going to miss it. */
+  LocalDate measured() {
+    if (limit.equals(NEVER)) {
+      return NEVER;
+    }
+    if (!limitMet.isAfter(limit)) {
+      return limitMet;
+    }
+    return closed.isAfter(limit) ? Collections.max(List.of(limit.plusDays(1), received)) : NEVER;
+  }
+
+  boolean isWithdrawn() {
+    return !withdrawn.equals(NEVER);
+  }
+
+  String kind() {
+    return isFull() ? outcome.orElseThrow().label() : type.name();
+  }
+
+  boolean isStatutory() {
+    return outcome.stream()
+        .flatMap(option -> option.concepts().stream())
+        .anyMatch(Set.of("statutory-review", "discretionary-statutory-review")::contains);
   }
 
   boolean isFull() {

@@ -23,7 +23,10 @@ import org.candour.domain.time.ReportPeriod;
 final class Tally {
   private record ActionKey(String reference, String action) {}
 
+  private record BusinessFigure(String table, LocalDate day, long value) {}
+
   private final SimulatedClock clock;
+  private final List<BusinessFigure> business = new ArrayList<>();
   private final Map<String, TalliedReview> reviews = new TreeMap<>();
   private final Map<ActionKey, TalliedAction> actions = new LinkedHashMap<>();
   private final Map<String, CaseDiary> diaries = new TreeMap<>();
@@ -80,8 +83,14 @@ final class Tally {
     setAside.add(reference);
   }
 
-  /** History that was imported into a case is deleted when the whole case is erased. */
+  /** Erasing a whole case erases its coded answers, and the history that was imported into it. */
   void erased(String reference) {
+    if (reviews.containsKey(reference)) {
+      review(reference)
+          .answers
+          .replaceAll(
+              (question, answer) -> new TalliedReview.CodedAnswer("", "Erased", answer.day()));
+    }
     actions
         .keySet()
         .removeIf(
@@ -104,6 +113,10 @@ final class Tally {
     return diaries.get(reference);
   }
 
+  Stream<TalliedReview> imports() {
+    return reviews.keySet().stream().filter(each -> !diaries.containsKey(each)).map(this::review);
+  }
+
   /** Returns the references of the cases that count. */
   List<String> cases() {
     return diaries.keySet().stream().filter(each -> !setAside.contains(each)).toList();
@@ -111,7 +124,7 @@ final class Tally {
 
   /** Returns the reference behind each thing that a measure counts. */
   List<String> counted(Measure measure, ReportPeriod period, Scope scope) {
-    LocalDate end = Collections.min(List.of(period.last(), clock.today()));
+    LocalDate end = end(period);
     return Stream.concat(
             reviews.keySet().stream().filter(each -> review(each).counts(measure, period, end)),
             actions.entrySet().stream()
@@ -130,6 +143,32 @@ final class Tally {
         .filter(each -> !setAside.contains(each))
         .map(this::review)
         .filter(review -> scope.reviews().test(Optional.of(review)));
+  }
+
+  /** Returns the actions that a figure covers, whatever their dates. */
+  Stream<TalliedAction> actions(Scope scope) {
+    return actions.keySet().stream()
+        .filter(key -> !setAside.contains(key.reference()))
+        .filter(key -> scope.reviews().test(Optional.ofNullable(review(key.reference()))))
+        .map(actions::get)
+        .filter(scope.actions());
+  }
+
+  /** Returns a period's last day, or today if that is earlier. */
+  LocalDate end(ReportPeriod period) {
+    return Collections.min(List.of(period.last(), clock.today()));
+  }
+
+  /** Notes a figure that a day's business adds to a table. */
+  void recorded(String table, LocalDate day, long value) {
+    business.add(new BusinessFigure(table, day, value));
+  }
+
+  List<Long> business(String table, ReportPeriod period) {
+    return business.stream()
+        .filter(figure -> figure.table().equals(table) && period.contains(figure.day()))
+        .map(BusinessFigure::value)
+        .toList();
   }
 
   /** Returns everything noted, one review or action to a line. */

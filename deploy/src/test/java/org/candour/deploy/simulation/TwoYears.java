@@ -12,7 +12,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.candour.application.common.command.DelayCommand;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
@@ -37,6 +40,9 @@ final class TwoYears {
           "Annual report",
           "Sent report",
           "Medians",
+          "by-agency",
+          "delayed-reviews",
+          "published-reviews",
           "Themes");
 
   private final World world;
@@ -66,6 +72,8 @@ final class TwoYears {
     planYearEnd();
     List.of(5, 11, 13, 23).forEach(month -> on(month(month), this::recordFindingsAndCosts));
     on(month(8), this::eraseEnded);
+    List.of(5, 13, 19).forEach(month -> on(month(month), new BusinessWork(world)::record));
+    on(month(11).plusDays(10), this::delayAndMoveOne);
     on(month(23), this::passOneOn);
     on(month(22), this::eraseEnded);
     for (int month = 0; month < MONTHS; month++) {
@@ -92,6 +100,9 @@ final class TwoYears {
           month(turn * 6).plusDays(world.dice().between(0, 170)),
           () -> simulation.refer(type, Plot.Depth.SHALLOW));
     }
+    types.stream()
+        .filter(this::hasAnswersCounted)
+        .forEach(type -> on(month(4), () -> simulation.refer(type, Plot.Depth.DEEP)));
     List<ReviewType> full = world.dice().shuffled(imports.types());
     List<LocalDate> days = List.of(month(1), month(12).minusDays(8), month(22));
     for (int turn = 0; turn < days.size(); turn++) {
@@ -99,6 +110,13 @@ final class TwoYears {
       Plot.Depth depth = turn == 0 ? Plot.Depth.LEARNING : Plot.Depth.DEEP;
       on(days.get(turn), () -> simulation.refer(type, depth));
     }
+  }
+
+  private boolean hasAnswersCounted(ReviewType type) {
+    return world.framework().matterTypes().stream()
+        .flatMap(matter -> PeriodReportTemplate.of(matter).stream())
+        .flatMap(report -> report.sections().stream())
+        .anyMatch(section -> !section.questions().isEmpty() && section.covers(type.id()));
   }
 
   private void planImports() {
@@ -167,6 +185,18 @@ final class TwoYears {
         .filter(
             reference -> world.tally().review(reference).isFull() && !erased.contains(reference))
         .forEach(reference -> new FindingsAndCosts(world, reference).record());
+  }
+
+  /** It is held up over the year's end, and then finished under the next version of the policy. */
+  private void delayAndMoveOne() {
+    String reference = simulation.refer(imports.types().get(0), Plot.Depth.SHALLOW);
+    simulation.rest(reference, month(21));
+    Scene.of(world, reference)
+        .execute(
+            new DelayCommand.StartDelay(
+                "review-1", DelayKind.INQUEST, world.clock().today(), month(13), Answers.TEXT));
+    on(month(21), () -> Event.CASE_MOVED.force(world, reference));
+    on(month(21), () -> world.tally().imports().forEach(imports::measure));
   }
 
   private void passOneOn() {

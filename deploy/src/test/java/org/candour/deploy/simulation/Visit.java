@@ -66,7 +66,12 @@ record Visit(World world, Plot plot, TenantUser user, CaseView view, Task task) 
   }
 
   Map<String, Value> answers(List<PathwayQuestion> questions, String option) {
-    return world.answers().to(questions, option, facts());
+    Map<String, Value> answers = world.answers().to(questions, option, facts());
+    for (PathwayQuestion question : questions) {
+      plot.favourite(question.field().options().stream().map(offered -> offered.id()).toList())
+          .ifPresent(id -> answers.replace(question.field().id(), new Value.Choice(id)));
+    }
+    return answers;
   }
 
   /** Returns the outcomes to try. Each comes more than once, because other answers may allow it. */

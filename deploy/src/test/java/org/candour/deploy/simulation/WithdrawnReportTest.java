@@ -26,6 +26,7 @@ class WithdrawnReportTest {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, new Policy("kent", false), 1);
       TenantUser manager = world.cast().manager();
+      FigureChecks figures = new FigureChecks(world);
       Simulation simulation = new Simulation(world, Observer.NONE);
       String reference =
           simulation.refer(world.framework().reviews().get("rapid-review"), Plot.Depth.DEEP);
@@ -67,8 +68,11 @@ class WithdrawnReportTest {
                       .periodReports()
                       .paper(manager, new ReportKey("partners-yearly-report", year))
                       .orElseThrow()))
-          .contains("We published 1 review this year. It has since been withdrawn.", ", withdrawn ")
-          .doesNotContain("not been published");
+          .contains(
+              "We published 1 review this year. It has since been withdrawn.", ", withdrawn ");
+      world.tally().review(reference).withdrawn = world.clock().today();
+      figures.check();
+      assertThat(figures.findings().disagreements()).isEmpty();
 
       simulation.resume(reference);
       simulation.finish();
