@@ -131,7 +131,6 @@ record ComparisonCharts(Comparison comparison) {
                 new StackedBars(
                     legend,
                     shown.stream().map(each -> outcomeBar(each, categories)).toList(),
-                    StackedBars.Scale.SHARES,
                     "Share of decisions")),
         columns,
         "Numbers are small, so interpret with care.");
@@ -249,7 +248,6 @@ record ComparisonCharts(Comparison comparison) {
             .mapToObj(series -> new LegendEntry(measures.get(series).label(), tones.get(series)))
             .toList(),
         bars,
-        StackedBars.Scale.SHARES,
         "Share of " + noun + "s");
   }
 

@@ -100,9 +100,7 @@ public record PolicyWords(Figures figures) {
     if (review.decision().isEmpty() || !NAME_OF_REVIEW.matcher(name).matches()) {
       return REVIEW;
     }
-    return name.chars().skip(1).anyMatch(Character::isUpperCase)
-        ? name
-        : Sentence.uncapitalise(name);
+    return Sentence.nameInSentence(name);
   }
 
   /** Returns the share of all that were measured, in the words that are true of them all. */

@@ -44,17 +44,13 @@ public record LateListQuery(RequestContext request) {
    * Counts the reader's list from projections, apart from the dropped actions, which need no work.
    */
   public LateCounts counts() {
-    return counts(EVERY_LIST);
-  }
-
-  /** The same, skipping the lists that are known to be empty. */
-  public LateCounts counts(Set<HomeList> withRows) {
-    return outline(withRows).counts();
+    return outline(EVERY_LIST).counts();
   }
 
   /** The counts, and each overdue review as its case's id and its own, joined by a slash. */
   public record Outline(LateCounts counts, Set<String> overdueReviews) {}
 
+  /** Skips the lists that are known to be empty. */
   public Outline outline(Set<HomeList> withRows) {
     UnfinishedWork unfinished = unfinished(withRows, Optional.empty());
     List<LateWork> found =

@@ -17,42 +17,18 @@ final class BarLayout {
     List<StackedBars.Bar> bars = plot.bars();
     double left =
         canvas.labelWidth(bars.stream().flatMap(bar -> Stream.of(bar.label(), bar.detail())), 36);
-    int rowHeight = ROW_HEIGHT + (bars.stream().anyMatch(bar -> !bar.warning().isEmpty()) ? 8 : 0);
-    int top = rowHeight - ROW_HEIGHT + 8;
-    int bottom = top + rowHeight * bars.size() - 8;
-    double longest =
-        Math.max(
-            1,
-            bars.stream()
-                .mapToDouble(bar -> Math.max(length(bar), bar.target().orElse(0)))
-                .max()
-                .orElse(0));
-    double room = RIGHT_EDGE - left;
-    if (plot.scale() == StackedBars.Scale.MEASURED) {
-      int interval = canvas.tickInterval(longest);
-      longest = Math.ceil(longest / interval) * interval;
-      for (int tick = 0; tick <= longest; tick += interval) {
-        double x = left + room * tick / longest;
-        canvas.add(new Mark.Stroke(x, top, x, bottom, false));
-        canvas.centredText(x, bottom + 16, String.valueOf(tick), Tone.GREY, false);
-      }
-      bottom += Canvas.LINE_HEIGHT;
-    }
+    int top = 8;
+    int bottom = ROW_HEIGHT * bars.size();
     for (int row = 0; row < bars.size(); row++) {
       StackedBars.Bar bar = bars.get(row);
-      int y = top + row * rowHeight;
+      int y = top + row * ROW_HEIGHT;
       canvas.rowLabel(y + BAR_HEIGHT / 2, left, bar.label(), bar.detail(), false);
-      double unit =
-          room
-              / (plot.scale() == StackedBars.Scale.SHARES
-                  ? Math.max(Double.MIN_NORMAL, length(bar))
-                  : longest);
       paint(
           bar,
           plot.legend(),
           left,
           y,
-          length(bar) == 0 && bar.target().isEmpty() ? 0 : unit,
+          length(bar) == 0 ? 0 : (RIGHT_EDGE - left) / length(bar),
           canvas);
     }
     if (!plot.axis().isEmpty()) {
@@ -81,14 +57,6 @@ final class BarLayout {
         x += width;
       }
     }
-    if (bar.target().isPresent()) {
-      double target = left + bar.target().getAsDouble() * unit;
-      canvas.add(new Mark.Stroke(target, y - 3, target, y + BAR_HEIGHT + 7, true));
-    }
-    if (!bar.warning().isEmpty()) {
-      canvas.text(
-          Math.max(left, x - canvas.widthOf(bar.warning())), y - 5, bar.warning(), Tone.RED, true);
-    }
   }
 
   private static double length(StackedBars.Bar bar) {
@@ -109,7 +77,7 @@ final class BarLayout {
     }
     int y = 26;
     for (BarGrid.Line line : plot.lines()) {
-      canvas.add(new Mark.Stroke(0, y, 100, y, false));
+      canvas.add(new Mark.Stroke(0, y, 100, y));
       canvas.rowLabel(y + ROW_HEIGHT / 2, left, line.label(), "", line.highlighted());
       for (int column = 0; column < line.values().size(); column++) {
         OptionalLong value = line.values().get(column);

@@ -23,10 +23,6 @@ final class Canvas {
     this.narrow = narrow;
   }
 
-  boolean isNarrow() {
-    return narrow;
-  }
-
   /** Centres the caption of an axis, using the whole width on a phone. */
   void caption(double middle, int y, String text) {
     centredText(narrow ? 50 : middle, y, text, Tone.GREY, false);
@@ -76,20 +72,6 @@ final class Canvas {
 
   double widthOf(String text) {
     return text.length() * characterWidth();
-  }
-
-  /**
-   * Returns a round interval (1, 2, 5, 10, 20...) that divides a range into at most 12 parts, or 6
-   * on a phone.
-   */
-  int tickInterval(double range) {
-    for (int power = 1; ; power *= 10) {
-      for (int digit : new int[] {1, 2, 5}) {
-        if (range <= (narrow ? 6.0 : 12.0) * digit * power) {
-          return digit * power;
-        }
-      }
-    }
   }
 
   private static String shorten(String text, int room) {

@@ -11,9 +11,9 @@ import org.candour.document.write.pdf.Passage;
  * A chart with the table of its numbers. Pages and papers are built from the same chart, so they
  * agree.
  *
- * <p>To add one, choose a plot ({@link StackedBars}, {@link BarGrid} or {@link DotPlot}). {@code
- * toHtml} gives a wide and a narrow SVG for the {@code #chart} macro, and {@code toPassages} gives
- * the same for PDF and Word.
+ * <p>To add one, choose a plot ({@link StackedBars} or {@link BarGrid}). {@code toHtml} gives a
+ * wide and a narrow SVG for the {@code #chart} macro, and {@code toPassages} gives the same for PDF
+ * and Word.
  *
  * @param topic what it is about, such as "Actions by agency"
  * @param headline its finding, as a sentence. It is also the picture's text alternative
@@ -62,8 +62,7 @@ public record Chart(
   public List<Passage> toPassages() {
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Words(headline + "."));
-    toBars()
-        .or(this::toPicture)
+    toPicture()
         .or(
             () ->
                 rows.isEmpty()
@@ -79,34 +78,6 @@ public record Chart(
   /** Returns a copy that a paper prints as its table. */
   public Chart withoutPlot() {
     return new Chart(topic, headline, Optional.empty(), columns, rows, note);
-  }
-
-  /** Returns a chart of one count for each row as text and plain bars, which Word can edit. */
-  private Optional<Passage> toBars() {
-    if (!(plot.orElse(null) instanceof StackedBars stacked)
-        || stacked.scale() != StackedBars.Scale.COUNTS
-        || stacked.legend().size() > 1
-        || stacked.bars().size() != rows.size()
-        || stacked.bars().stream().anyMatch(bar -> bar.parts().size() != 1)) {
-      return Optional.empty();
-    }
-    long longest = stacked.bars().stream().mapToLong(Chart::length).max().orElse(0);
-    return Optional.of(
-        new Passage.Bars(
-            topic,
-            stacked.bars().stream()
-                .map(
-                    bar ->
-                        new Passage.Bars.Bar(
-                            bar.label(),
-                            length(bar),
-                            bar.parts().get(0).text(),
-                            length(bar) == longest))
-                .toList()));
-  }
-
-  private static long length(StackedBars.Bar bar) {
-    return Math.round(bar.parts().get(0).value());
   }
 
   /** Returns the picture, with its legend, for a PDF or Word paper. */
@@ -137,10 +108,8 @@ public record Chart(
     Canvas canvas = new Canvas(narrow);
     if (plot instanceof StackedBars bars) {
       BarLayout.paint(bars, canvas);
-    } else if (plot instanceof BarGrid grid) {
-      BarLayout.paint(grid, canvas);
     } else {
-      DotLayout.paint((DotPlot) plot, canvas);
+      BarLayout.paint((BarGrid) plot, canvas);
     }
     return canvas;
   }

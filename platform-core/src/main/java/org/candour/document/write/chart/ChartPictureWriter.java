@@ -34,7 +34,11 @@ final class ChartPictureWriter {
         x = MARGIN;
         top += LEGEND_LINE;
       }
-      symbol(x + 8, top + 12, 8, entry);
+      rectangle(
+          new Drawing.Point(x, top + 4),
+          new Drawing.Point(x + 16, top + 20),
+          entry.tone(),
+          Drawing.NONE);
       shapes.add(
           new Drawing.Label(
               x + 22, top + 17, entry.label(), TEXT_SIZE, false, false, Tone.INK.rgb()));
@@ -53,12 +57,8 @@ final class ChartPictureWriter {
     } else if (mark instanceof Mark.Stroke line) {
       shapes.add(
           new Drawing.Line(
-              List.of(point(line.x1(), line.y1()), point(line.x2(), line.y2())),
-              line.limit() ? Tone.INK.rgb() : GRID,
-              line.limit()));
-    } else if (mark instanceof Mark.Spot spot) {
-      Drawing.Point centre = point(spot.x(), spot.y());
-      symbol(centre.x(), centre.y(), spot.radius(), spot.kind());
+              List.of(point(line.x1(), line.y1()), point(line.x2(), line.y2())), GRID, false));
+
     } else if (mark instanceof Mark.Text text && !text.text().isEmpty()) {
       Drawing.Point start = point(text.x(), text.y());
       shapes.add(
@@ -70,29 +70,6 @@ final class ChartPictureWriter {
               text.bold(),
               text.centred(),
               text.tone().rgb()));
-    }
-  }
-
-  private void symbol(int x, int y, int radius, LegendEntry kind) {
-    String fill = kind.tone().rgb();
-    switch (kind.symbol()) {
-      case CIRCLE -> shapes.add(new Drawing.Circle(x, y, radius, fill, Drawing.NONE));
-      case SQUARE ->
-          rectangle(
-              new Drawing.Point(x - radius, y - radius),
-              new Drawing.Point(x + radius, y + radius),
-              kind.tone(),
-              Drawing.NONE);
-      case DIAMOND ->
-          shapes.add(
-              new Drawing.Polygon(
-                  List.of(
-                      new Drawing.Point(x, y - radius),
-                      new Drawing.Point(x + radius, y),
-                      new Drawing.Point(x, y + radius),
-                      new Drawing.Point(x - radius, y)),
-                  fill,
-                  Drawing.NONE));
     }
   }
 

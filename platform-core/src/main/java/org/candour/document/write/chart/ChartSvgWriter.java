@@ -36,24 +36,13 @@ final class ChartSvgWriter {
     if (mark instanceof Mark.Stroke line) {
       return String.format(
           Locale.ROOT,
-          "<line x1=\"%.2f%%\" y1=\"%d\" x2=\"%.2f%%\" y2=\"%d\" class=\"%s\"/>",
+          "<line x1=\"%.2f%%\" y1=\"%d\" x2=\"%.2f%%\" y2=\"%d\" class=\"s-line\"/>",
           line.x1(),
           line.y1(),
           line.x2(),
-          line.y2(),
-          line.limit() ? "s-ink s-dash" : "s-line");
+          line.y2());
     }
-    if (mark instanceof Mark.Spot spot) {
-      return String.format(
-          Locale.ROOT,
-          spot.kind().symbol() == LegendEntry.Symbol.DIAMOND
-              ? "<svg x=\"%.2f%%\" y=\"%d\"><path d=\"M0-%3$dl%3$d %3$d-%3$d %3$d-%3$d-%3$dz\" class=\"%4$s\"/></svg>"
-              : "<circle cx=\"%.2f%%\" cy=\"%d\" r=\"%d\" class=\"%s\"/>",
-          spot.x(),
-          spot.y(),
-          spot.radius(),
-          spot.kind().tone().cssClass());
-    }
+
     Mark.Text text = (Mark.Text) mark;
     return String.format(
         Locale.ROOT,

@@ -9,10 +9,8 @@ sealed interface Mark {
   record Box(double x, int y, double width, int height, Tone fill, boolean outlined)
       implements Mark {}
 
-  /** A grid line, or a dashed line that marks a limit. */
-  record Stroke(double x1, int y1, double x2, int y2, boolean limit) implements Mark {}
-
-  record Spot(double x, int y, int radius, LegendEntry kind) implements Mark {}
+  /** A grid line. */
+  record Stroke(double x1, int y1, double x2, int y2) implements Mark {}
 
   record Text(double x, int y, String text, Tone tone, boolean bold, boolean centred)
       implements Mark {}

@@ -11,7 +11,7 @@ public enum Tone {
   RED("#b4260f", true),
   GREY("#484949", true),
   REST("#e3e5e6", false),
-  CREAM("#fff0c7", false),
+
   WHITE("#ffffff", false),
   INK("#0b0c0c", true);
 

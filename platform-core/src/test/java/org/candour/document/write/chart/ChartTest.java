@@ -2,11 +2,8 @@ package org.candour.document.write.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.candour.document.write.pdf.Passage;
 import org.junit.jupiter.api.Test;
@@ -25,7 +22,7 @@ class ChartTest {
 
   private static Chart counts(StackedBars.Bar... bars) {
     List<LegendEntry> legend = List.of(new LegendEntry("Overdue", Tone.RED));
-    return chart(new StackedBars(legend, List.of(bars), StackedBars.Scale.COUNTS, ""));
+    return chart(new StackedBars(legend, List.of(bars), ""));
   }
 
   private static StackedBars.Bar bar(String label, int count) {
@@ -33,24 +30,10 @@ class ChartTest {
   }
 
   @Test
-  void bars_are_proportional_and_their_labels_are_escaped() {
+  void bars_fill_the_width_and_their_labels_are_escaped() {
     String svg = counts(bar("<b>", 8), bar("B", 4)).toSvg().orElseThrow();
 
-    assertThat(svg)
-        .contains("width=\"90.50%\"", "width=\"45.25%\"", "&lt;b&gt;")
-        .doesNotContain("style");
-  }
-
-  @Test
-  void late_dots_differ_in_shape_and_a_tall_stack_is_numbered() {
-    List<DotPlot.Dot> dots = new ArrayList<>(Collections.nCopies(37, new DotPlot.Dot(14, false)));
-    dots.add(new DotPlot.Dot(400, true));
-    Chart chart =
-        chart(
-            new DotPlot(
-                List.of(new DotPlot.Lane("", "", OptionalInt.of(15), "Limit", dots)), "Days"));
-
-    assertThat(chart.toSvg().orElseThrow()).containsOnlyOnce("<path").contains("<circle", ">37<");
+    assertThat(svg).contains("width=\"90.50%\"", "&lt;b&gt;").doesNotContain("style");
   }
 
   @Test
