@@ -3,6 +3,7 @@ package org.candour.deploy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.figures.Figures;
@@ -29,7 +30,9 @@ class WithdrawnReportTest {
       FigureChecks figures = new FigureChecks(world);
       Simulation simulation = new Simulation(world, Observer.NONE);
       String reference =
-          simulation.refer(world.framework().reviews().get("rapid-review"), Plot.Depth.DEEP);
+          simulation.refer(
+              world.framework().reviews().get("rapid-review"),
+              new Plot(world.dice(), Plot.Depth.DEEP, Optional.of("report")));
       simulation.finish();
       ReviewStatus before = review(world, reference);
       world.clock().advance(Duration.ofDays(3));
