@@ -326,8 +326,25 @@ record CaseFrontSheet(
         .findFirst();
   }
 
-  private Stream<KnownEntry> quotable(List<KnownEntry> entries) {
-    return entries.stream().filter(entry -> partOf(entry).isPresent());
+  /**
+   * Returns the quotable entries. One can join the case after others that were given later, as a
+   * waiting referral does. Entries that only share a date stay in the order of the history.
+   */
+  private List<KnownEntry> inOrderGiven(
+      List<KnownEntry> entries, Map<Long, CaseReferral> referrals) {
+    List<KnownEntry> ordered = new ArrayList<>();
+    for (KnownEntry recorded : entries) {
+      if (partOf(recorded).isPresent()) {
+        CaseReferral referral = referrals.get(recorded.sequence());
+        KnownEntry entry = referral == null ? recorded : referral.entry();
+        long earlier =
+            ordered.stream()
+                .takeWhile(other -> !other.happened().start().isAfter(entry.happened().last()))
+                .count();
+        ordered.add((int) earlier, entry);
+      }
+    }
+    return ordered;
   }
 
   /** Returns the facts and then the answers that have a meaning, oldest first. */
@@ -349,7 +366,7 @@ record CaseFrontSheet(
     }
     Map<Long, CaseReferral> referrals =
         referrals().collect(Collectors.toMap(CaseReferral::sequence, referral -> referral));
-    for (KnownEntry entry : quotable(entries).toList()) {
+    for (KnownEntry entry : inOrderGiven(entries, referrals)) {
       CaseReferral referral = referrals.get(entry.sequence());
       if (referral != null) {
         for (CaseReferral.Answer answer : referral.quotable(review.type())) {

@@ -10,6 +10,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.document.write.pdf.FrontSection;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
@@ -57,21 +58,53 @@ class CaseFrontSheetTest {
         .startsWith("Before the death: Invented");
   }
 
+  @Test
+  void gives_the_present_safety_that_was_received_last_whenever_it_joined_the_case() {
+    assertThat(safety(referredAgainOn(LocalDate.of(2026, 2, 28)))).startsWith("Invented");
+    assertThat(safety(referredAgainOn(LocalDate.of(2026, 3, 15)))).startsWith("At home.");
+  }
+
+  private static CasePageFixture referredAgainOn(LocalDate received) {
+    CasePageFixture fixture =
+        CasePageFixture.rapidReview().referredWith(Map.of("died", new Value.YesNo(false)));
+    return fixture.with(
+        new FurtherReferralEvent.ReferralAdded(
+            "review-1",
+            "R-AAAA-AAAA",
+            fixture.framework.version(),
+            fixture.type.id(),
+            fixture.view().assessment().reviews().get(0).agency(),
+            new OnDate(received),
+            Map.of("present-safety", new Value.Text("At home."))));
+  }
+
   private static ReviewEvent died(boolean died) {
     return new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(died)));
   }
 
   private static String safety(CasePageFixture fixture) {
     CaseView view = fixture.view();
-    var referral =
-        new PackedPart(
-            "case/3", "case", "", "", "", "", List.of(), Optional.empty(), PackedPart.Use.LINKED);
+    List<PackedPart> referrals =
+        view.referrals().all().stream()
+            .map(
+                referral ->
+                    new PackedPart(
+                        "case/" + referral.sequence(),
+                        "case",
+                        "",
+                        "",
+                        "",
+                        "",
+                        List.of(),
+                        Optional.empty(),
+                        PackedPart.Use.LINKED))
+            .toList();
     return new CaseFrontSheet(
             view,
             view.assessment().reviews().get(0),
             CasePageFixture.NOW,
             Optional.empty(),
-            List.of(referral))
+            referrals)
         .sections(Map.of()).stream()
             .flatMap(section -> section.lines().stream())
             .filter(line -> line.label().equals("Present safety"))
