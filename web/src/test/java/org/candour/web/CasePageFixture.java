@@ -322,6 +322,17 @@ public final class CasePageFixture {
     return withAt(NOW, events);
   }
 
+  /** Opens a second review in place of the first. */
+  public CasePageFixture replacedBy(String next) {
+    return reported(
+            new ReviewEvent.ReviewOpened(
+                "review-2",
+                next,
+                framework.agencies().keySet().iterator().next(),
+                answers(framework.pathway(next).orElseThrow().referral().questions(), 0, true)))
+        .with(new ReviewEvent.ReviewSetAside("review-1", Optional.of("review-2"), Map.of()));
+  }
+
   /** Ticks a step off without a date, as when a review is added while under way. */
   public CasePageFixture doneOutside(String step) {
     List<EntryFlag> flags =

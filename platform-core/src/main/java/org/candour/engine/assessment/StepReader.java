@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
@@ -116,7 +117,8 @@ public final class StepReader {
     for (StepStatus state : withRecurrencesEnded(states)) {
       dated.add(
           withdrawals.apply(
-              withDeadlines(keepingOwedReturns(state)).plannedFor(planned(state)),
+              withDeadlines(keepingReceivedReturns(keepingOwedReturns(state)))
+                  .plannedFor(planned(state)),
               canReopen(state.step())));
     }
     return List.copyOf(dated);
@@ -163,6 +165,21 @@ public final class StepReader {
             .isPresent();
     StepStatus underlying = requested ? whileOpen(duty) : status;
     return underlying.state() == State.OPEN ? underlying.asOwedAfterDecision() : status;
+  }
+
+  /** A review that was set aside keeps the returns that had come, and closes the rest. */
+  private StepStatus keepingReceivedReturns(StepStatus status) {
+    if (status.state() != State.NOT_ASKED
+        || !(status.step().owner() instanceof Owner.ByAgency)
+        || closed.filter(ending -> ending.by().isEmpty()).isEmpty()) {
+      return status;
+    }
+    StepStatus asked = withDeadlines(whileOpen(status.step()));
+    Set<String> unanswered = asked.awaited();
+    unanswered.addAll(asked.closed());
+    return asked.byAgency().isEmpty()
+        ? status
+        : status.answeredBy(asked.byAgency()).closedFor(unanswered);
   }
 
   private boolean awaitsReport() {

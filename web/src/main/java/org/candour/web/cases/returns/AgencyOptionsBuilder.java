@@ -52,7 +52,7 @@ final class AgencyOptionsBuilder {
   /** Returns the agencies already linked to the case: the referrer and those asked before. */
   private Set<String> linkedToCase() {
     return Stream.concat(
-            Stream.of(target.review().agency()),
+            Stream.concat(Stream.of(target.review().agency()), target.inherited(view).stream()),
             view.assessment().reviews().stream()
                 .flatMap(review -> review.steps().stream())
                 .filter(step -> step.step().owner() instanceof Owner.EachInvolvedAgency)

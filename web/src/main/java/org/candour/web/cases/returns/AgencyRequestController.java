@@ -78,11 +78,10 @@ public class AgencyRequestController extends AbstractController {
         .show(
             TermsOfReview.addTo(
                 AgencyRequestForm.withContacts(
-                        organisationService
-                            .view(user())
-                            .orElseThrow(NotFoundException::new)
-                            .proposedContacts(view))
-                    .with(AgencyRequestForm.AGENCIES, target.inherited(view)),
+                    organisationService
+                        .view(user())
+                        .orElseThrow(NotFoundException::new)
+                        .proposedContacts(view)),
                 view,
                 target));
   }

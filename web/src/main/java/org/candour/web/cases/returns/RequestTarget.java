@@ -70,15 +70,13 @@ record RequestTarget(
     return step.map(StepStatus::agencies).orElse(Set.of());
   }
 
-  /** Returns the agencies of any review that this one replaced, until it has asked its own. */
+  /** Returns the agencies of any review that this one replaced. */
   List<String> inherited(CaseView view) {
     SetAsideReviews setAside = SetAsideReviews.in(Journal.of(view.history()));
     return view.assessment().reviews().stream()
         .filter(
             other ->
-                asked().isEmpty()
-                    && other.isSetAside()
-                    && setAside.carriedOnBy(other.review()).equals(review.review()))
+                other.isSetAside() && setAside.carriedOnBy(other.review()).equals(review.review()))
         .flatMap(other -> other.namedOn().keySet().stream())
         .distinct()
         .toList();
