@@ -59,9 +59,7 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
                     .flatMap(task -> task.dueBefore().stream()))
             .min(Comparator.naturalOrder())
             .orElse(NO_DUE_DATE),
-        review.isSetAside()
-            ? "Ended early"
-            : fit(progress.currentStage().map(ReviewStage::name).orElse("")),
+        stage(review, progress),
         progress.outcome().map(ReviewOutcome::option).orElse(""),
         fit(progress.outcome().map(ReviewOutcome::label).orElse("")),
         returns.map(step -> step.agencies().size()).orElse(0),
@@ -73,6 +71,18 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         review.steps().stream()
             .anyMatch(step -> step.doneOutside() && review.type().asksForReturn(step.step())),
         review.delay());
+  }
+
+  /** A case whose reviews have no work left can still owe a duty of its own, such as a notice. */
+  private String stage(ReviewStatus review, ReviewProgress progress) {
+    if (review.isSetAside()) {
+      return "Ended early";
+    }
+    if (assessment.reviews().stream().allMatch(ReviewStatus::isFinished)
+        && !assessment.concluded()) {
+      return "Task outstanding";
+    }
+    return fit(progress.currentStage().map(ReviewStage::name).orElse(""));
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {
