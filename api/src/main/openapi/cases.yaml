@@ -804,6 +804,7 @@ paths:
         covering letter if the review has a report; otherwise it includes names and verbatim reasons, which no other
         letter does. Recorded in the access log.
       parameters:
+        - { name: referral, in: query, description: "The number of the entry that holds the referrer's referral, if `letter` is `referrer`. The default is the review's own referrer.", schema: { type: string, maxLength: 200 } }
         - { name: agency, in: query, description: "The recipient agency, if `letter` is `agency`.", schema: { type: string, maxLength: 200 } }
         - { name: format, in: query, description: "The file format. The default is `word`.", schema: { type: string, enum: [word, pdf] } }
       responses:

@@ -154,7 +154,7 @@ final class Observations {
       String review = to.review().review();
       casework
           .letters()
-          .write(user, view.reference(), review, to.kind(), to.agency())
+          .write(user, view.reference(), review, to.kind(), to.key())
           .ifPresent(
               letter -> seen.put("letter " + review + " " + to.kind() + " " + to.agency(), letter));
     }

@@ -104,6 +104,11 @@ public record Assessment(
     return pathways.reviews();
   }
 
+  /** Returns the reviews that were neither replaced nor opened by mistake. */
+  public List<ReviewStatus> standingReviews() {
+    return reviews().stream().filter(review -> !review.isSetAside()).toList();
+  }
+
   public Optional<ReviewStatus> caseDuties() {
     return pathways.caseDuties();
   }

@@ -122,7 +122,9 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     add(
         details,
         "Type",
-        view.assessment().reviews().stream().map(review -> phaseOrType(review, view)).distinct(),
+        view.assessment().standingReviews().stream()
+            .map(review -> phaseOrType(review, view))
+            .distinct(),
         "; ");
   }
 

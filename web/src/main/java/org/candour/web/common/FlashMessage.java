@@ -23,6 +23,8 @@ public enum FlashMessage {
   REFERRED("Referral received. The review has started."),
   REFERRAL_ACCEPTED("Referral accepted. Its deadlines count from when it was received."),
   REFERRAL_ADDED("The referral has been added to this case, with any files."),
+  REVIEW_TO_OPEN(
+      "The referral has been added. The review that it asks for has not started, but its deadlines are already running. Open it now."),
   WARNING_TO_ADD(
       "The referral has been added. It warns about someone who is not in the case yet. Add them to the family now, and select “Do not contact” if they must not be approached."),
   REFERRAL_DECLINED("Referral declined."),

@@ -30,9 +30,13 @@ public class LetterResource extends AbstractResource {
       @PathParam("review") String review,
       @PathParam("letter") String letter,
       @QueryParam("agency") @DefaultValue("") String agency,
+      @QueryParam("referral") @DefaultValue("") String referral,
       @QueryParam("format") @DefaultValue("") String format) {
     return LetterKind.of(letter)
-        .flatMap(kind -> letterService.write(user(), reference, review, kind, agency))
+        .flatMap(
+            kind ->
+                letterService.write(
+                    user(), reference, review, kind, kind == LetterKind.AGENCY ? agency : referral))
         .map(
             paper ->
                 format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))

@@ -12,8 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.letters.Addressee;
+import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CaseCommand;
@@ -69,7 +72,11 @@ class ReplacedReviewTest {
                 new Value.Text("Ines Garcia"),
                 "panel-notified",
                 new Value.YesNo(false)),
-            Map.of("why-criteria", new Value.Text(WARNING)));
+            Map.of(
+                "why-criteria",
+                new Value.Text(WARNING),
+                "parallel-proceedings",
+                new Value.Text("none")));
     reference =
         done(demo.casework.cases().refer(user("hannah-frost"), referral, CommandOptions.now()))
             .reference();
@@ -135,7 +142,11 @@ class ReplacedReviewTest {
                 .sections()
                 .toString())
         .contains(
-            WARNING, "[Kent Police, Made a referral]", "[Kent County Council, Made a referral]");
+            WARNING,
+            "[Kent Police, Made a referral]",
+            "[Kent County Council, Made a referral]",
+            "none (Source: Referral from Kent Police,",
+            "An inquest (Source: ");
 
     assertThat(execute(new ReviewCommand.SetAsideReview("review-2", Optional.of("review-1"), "")))
         .isInstanceOf(Outcome.Refused.class);
@@ -156,7 +167,10 @@ class ReplacedReviewTest {
 
   @Test
   void continues_beside_it_if_the_business_unit_says_so_and_can_be_ended_later() {
+    assertThat(pageAfterAdding("practice-review")).endsWith(reference);
+    assertThat(pageAfterAdding("rapid-review")).endsWith("/reviews/open");
     openRapidReview(FormData.empty().with("replaces-review-1", "no"));
+    assertThat(pageAfterAdding("rapid-review")).endsWith(reference);
     assertThat(counted()).containsExactly("practice-review", "rapid-review");
 
     assertThat(
@@ -179,6 +193,19 @@ class ReplacedReviewTest {
                 Map.of("national-reference", text, "initial-assessment", text))));
 
     assertThat(counted()).containsExactly("rapid-review");
+    assertThat(Addressee.all(view(MANAGER)))
+        .allMatch(to -> to.review().review().equals("review-2"))
+        .filteredOn(to -> to.kind() == LetterKind.REFERRER)
+        .extracting(Addressee::name)
+        .containsExactly("Kent County Council", "Kent Police");
+    assertThat(
+            demo.casework
+                .letters()
+                .write(MANAGER, reference, "review-2", LetterKind.REFERRER, "3")
+                .orElseThrow()
+                .toString())
+        .contains("Kent Police")
+        .doesNotContain("Kent County Council");
   }
 
   private void openRapidReview(FormData choice) {
@@ -188,6 +215,7 @@ class ReplacedReviewTest {
             FormData.empty()
                 .with("answer-national-reference", "NP-1")
                 .with("answer-initial-assessment", "The move.")
+                .with("answer-parallel-proceedings", "An inquest")
                 .with("fact-abuse", "known"));
     assertThat(page("check"))
         .containsPattern("<input[^>]* value=\"yes\"[^>]* checked")
@@ -199,6 +227,13 @@ class ReplacedReviewTest {
                 .getLocation()
                 .getQuery())
         .startsWith("done=opened");
+  }
+
+  private String pageAfterAdding(String type) {
+    CaseView view = view(MANAGER);
+    var referral = new ReferralCommand.Refer(type, "county-council", Map.of(), Map.of());
+    return new AddReferralForm("R-1", new SentReferral(referral, view.framework(), List.of()), view)
+        .next(FormData.empty());
   }
 
   private List<String> counted() {

@@ -16,6 +16,7 @@ import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
@@ -26,6 +27,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
 
@@ -190,18 +192,25 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   private List<String> keyDates() {
     return view.framework().facts().values().stream()
         .filter(field -> !field.personal())
-        .filter(
-            field ->
-                SubjectView.all(view).stream()
-                    .anyMatch(subject -> subject.facts().of(field.id()) instanceof Value.Moment))
-        .map(
-            field ->
-                field.label()
-                    + ": "
-                    + (view.family().hasSeveralSubjects()
-                        ? SubjectView.answerTo(field, view.family(), view.assessment().facts())
-                        : view.assessment().facts().of(field.id()).displayText()))
+        .flatMap(field -> dates(field).map(dates -> field.label() + ": " + dates).stream())
         .toList();
+  }
+
+  /** Leaves out a subject who lacks the date, which a step such as their own notice may hold. */
+  private Optional<String> dates(Field field) {
+    List<SubjectView> subjects = SubjectView.all(view);
+    List<String> known =
+        subjects.stream()
+            .filter(subject -> subject.facts().of(field.id()) instanceof Value.Moment)
+            .map(subject -> subject.name() + ": " + subject.facts().of(field.id()).displayText())
+            .toList();
+    if (known.size() < subjects.size()) {
+      return known.stream().reduce((first, next) -> first + "; " + next);
+    }
+    return Optional.of(
+        view.family().hasSeveralSubjects()
+            ? SubjectView.answerTo(field, view.family(), view.assessment().facts())
+            : view.assessment().facts().of(field.id()).displayText());
   }
 
   private void agencyLetter(List<Passage> body) {
@@ -235,7 +244,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
           new Passage.Words(
               decided
                   ? "Thank you for your help. You do not need to do anything further."
-                  : "Thank you for your help so far. We will write again when a decision has been made."));
+                  : "Thank you for your help so far. " + withoutDecision()));
       return;
     }
     body.add(
@@ -274,10 +283,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         new Passage.Words(
             "Thank you for your referral, which we received on " + referralDate() + "."));
     body.add(
-        new Passage.Words(
-            finalDecision()
-                .map(LetterBuilder::outcome)
-                .orElse("We will write again when a decision has been made.")));
+        new Passage.Words(finalDecision().map(LetterBuilder::outcome).orElse(withoutDecision())));
     List<String> next =
         review().steps().stream()
             .filter(step -> deadline(step).isPresent())
@@ -296,8 +302,16 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     return step.owner() instanceof Owner.ByAgency ? step.name() : step.taskName();
   }
 
+  private String withoutDecision() {
+    return view.assessment()
+        .closure()
+        .map(closure -> "We have closed this case, because it was " + closure.cause() + ".")
+        .orElse("We will write again when a decision has been made.");
+  }
+
   private String referralDate() {
-    return LondonTime.format(review().opened().day());
+    return LondonTime.format(
+        to.referral().map(CaseReferral::received).orElse(review().opened()).day());
   }
 
   private static Optional<LocalDate> deadline(StepStatus step) {

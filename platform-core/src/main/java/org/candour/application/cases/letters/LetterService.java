@@ -31,17 +31,19 @@ public record LetterService(QueryRunner queries) {
   /**
    * Generates a letter.
    *
-   * @param agency the receiving agency; ignored if the kind determines the recipient
+   * @param key the recipient's {@link Addressee#key}; only a letter to an agency needs one
    */
   public Optional<GeneratedPaper> write(
-      TenantUser user, String reference, String review, LetterKind kind, String agency) {
+      TenantUser user, String reference, String review, LetterKind kind, String key) {
     Function<CaseView, Optional<Addressee>> to =
         view ->
             Addressee.all(view).stream()
                 .filter(
                     addressee ->
                         addressee.kind() == kind && addressee.review().review().equals(review))
-                .filter(addressee -> kind != LetterKind.AGENCY || addressee.agency().equals(agency))
+                .filter(
+                    addressee ->
+                        addressee.key().equals(key) || (key.isEmpty() && kind != LetterKind.AGENCY))
                 .findFirst();
     return queries.ofCase(
         user,

@@ -209,17 +209,26 @@ record ReportDrafter(
                       List.of("Date of the meeting", LondonTime.format(entry.happened().day()))));
     }
     if (layout == ReportLayout.NARRATIVE) {
-      Stream.concat(
-              record.view().framework().facts().values().stream(),
-              record.review().type().questions())
-          .filter(
-              field ->
-                  field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
-          .map(Field::id)
-          .distinct()
-          .filter(id -> !template.draftsFrom(id))
-          .flatMap(id -> record.answers().to(id, template))
-          .forEach(answer -> rows.add(List.of("Parallel proceedings", answer.text())));
+      List<ReviewAnswer> proceedings =
+          Stream.concat(
+                  record.view().framework().facts().values().stream(),
+                  record.review().type().questions())
+              .filter(
+                  field ->
+                      field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
+              .map(Field::id)
+              .distinct()
+              .filter(id -> !template.draftsFrom(id))
+              .flatMap(id -> record.answers().to(id, template))
+              .toList();
+      // Answers that were given at different times can contradict each other.
+      boolean cited = datesEachEvent && proceedings.size() > 1;
+      for (ReviewAnswer answer : proceedings) {
+        rows.add(
+            List.of(
+                "Parallel proceedings",
+                cited ? record.answers().attribution(answer).after(answer.text()) : answer.text()));
+      }
     }
     return rows;
   }

@@ -59,10 +59,19 @@ public record ReportView(
   /** Whether a review has a report that this reader may see. */
   public static boolean isAvailable(CaseView view, ReviewStatus review) {
     return review.type().report().isPresent()
+        && (!review.isSetAside() || wasBegun(view, review))
         && view.toDeclare().isEmpty()
         && view.reads(review.review())
         && view.erased().isEmpty()
         && ReportAccess.isUnrestricted(review, view.papers(), view.unseen());
+  }
+
+  private static boolean wasBegun(CaseView view, ReviewStatus review) {
+    return view.history().stream()
+        .anyMatch(
+            entry ->
+                entry.event() instanceof ReportEvent event
+                    && event.review().equals(review.review()));
   }
 
   public ReportStatus.State state() {

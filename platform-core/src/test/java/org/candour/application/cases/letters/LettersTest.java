@@ -73,7 +73,9 @@ class LettersTest {
   void to_an_agency_or_a_referrer_has_no_names_or_verbatim_reasons(TestStore db) {
     DecidedCase decidedCase = decided(db);
     for (LetterKind kind : List.of(LetterKind.AGENCY, LetterKind.REFERRER)) {
-      String letter = letter(decidedCase, "manager", kind, "police").orElseThrow();
+      String letter =
+          letter(decidedCase, "manager", kind, kind == LetterKind.AGENCY ? "police" : "")
+              .orElseThrow();
       assertTrue(letter.contains("(ZO)"), letter);
       assertThat(letter)
           .contains("The decision, made on 19 January 2026, was “")
@@ -126,7 +128,12 @@ class LettersTest {
             kind ->
                 casework(on.at())
                     .letters()
-                    .write(on.at().user("manager"), on.reference(), "review-1", kind, "police")
+                    .write(
+                        on.at().user("manager"),
+                        on.reference(),
+                        "review-1",
+                        kind,
+                        kind == LetterKind.AGENCY ? "police" : "")
                     .orElseThrow()
                     .fileName())
         .doesNotHaveDuplicates()

@@ -54,7 +54,7 @@ public record DeclarationPage(
         other.map(person -> PersonNames.nameOf(view.names(), person)).orElse(""),
         briefing.names(),
         other.isEmpty() && briefing.onlySuppliesInformation(),
-        view.assessment().reviews().stream().map(r -> review(r, view)).toList(),
+        view.assessment().standingReviews().stream().map(r -> review(r, view)).toList(),
         other
             .map(person -> DeclarationLinks.onBehalfOf(caller, person, view.reference(), returnTo))
             .orElse(

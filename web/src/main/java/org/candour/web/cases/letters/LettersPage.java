@@ -36,10 +36,11 @@ public record LettersPage(List<OfReview> reviews) {
   private static Letter letter(Addressee addressee, String base) {
     String url =
         base + Urls.of("reviews", addressee.review().review(), "letters", addressee.kind().code());
-    if (addressee.kind() != LetterKind.AGENCY) {
+    if (addressee.kind() == LetterKind.NATIONAL) {
       return new Letter(addressee.title(), url, url + "?format=pdf");
     }
-    String toAgency = url + "?agency=" + Urls.encode(addressee.agency());
-    return new Letter(addressee.title(), toAgency, toAgency + "&format=pdf");
+    String parameter = addressee.kind() == LetterKind.AGENCY ? "?agency=" : "?referral=";
+    String addressed = url + parameter + Urls.encode(addressee.key());
+    return new Letter(addressee.title(), addressed, addressed + "&format=pdf");
   }
 }

@@ -19,6 +19,7 @@ import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relationship;
+import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -283,13 +284,31 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
     return data.is("unlisted", "yes");
   }
 
-  /** Returns the page that follows: the case, or the form to add whoever the warning is about. */
+  /** Whether it is for a review that must be held, and that the case does not have. */
+  private boolean needsItsReview() {
+    String type = sent.referral().type();
+    return sent.framework()
+            .pathway(type)
+            .filter(asked -> asked.concept().equals(ReviewConcepts.ALWAYS_HELD))
+            .isPresent()
+        && target.assessment().standingReviews().stream()
+            .noneMatch(review -> review.type().id().equals(type));
+  }
+
+  /** Returns the page that follows: the case, unless a person or a review has still to be added. */
   String next(FormData data) {
     return CaseHeader.url(target.caller(), target.reference())
-        + (warnsOfUnlisted(data) && FamilyPermissions.canChange(target) ? "/family/add" : "");
+        + switch (message(data)) {
+          case WARNING_TO_ADD -> FamilyPermissions.canChange(target) ? "/family/add" : "";
+          case REVIEW_TO_OPEN -> "/reviews/open";
+          default -> "";
+        };
   }
 
   FlashMessage message(FormData data) {
-    return warnsOfUnlisted(data) ? FlashMessage.WARNING_TO_ADD : FlashMessage.REFERRAL_ADDED;
+    if (warnsOfUnlisted(data)) {
+      return FlashMessage.WARNING_TO_ADD;
+    }
+    return needsItsReview() ? FlashMessage.REVIEW_TO_OPEN : FlashMessage.REFERRAL_ADDED;
   }
 }

@@ -109,8 +109,8 @@ record AnotherReviewChannel(
   public Optional<ReferralDraft> suggestion(ReviewType type, String id) {
     List<CaseReferral> referrals = view.referrals().all();
     if (referrals.isEmpty()
-        || view.assessment().reviews().stream()
-            .anyMatch(review -> review.type().id().equals(type.id()) && !review.isSetAside())) {
+        || view.assessment().standingReviews().stream()
+            .anyMatch(review -> review.type().id().equals(type.id()))) {
       return Optional.empty();
     }
     Optional<CaseReferral> sent =

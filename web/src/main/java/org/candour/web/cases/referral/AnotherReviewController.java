@@ -23,10 +23,12 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
 
 /** Refers an existing case for another review. Facts that are already known are not asked again. */
 @Path("p/{partnership}/cases/{reference}/reviews/open")
@@ -39,7 +41,7 @@ public class AnotherReviewController extends AbstractController {
   @Inject PageClock clock;
 
   @GET
-  public Response types() {
+  public Response types(@QueryParam("done") @Nullable String done) {
     AnotherReviewChannel channel = channel();
     CaseView view = channel.view();
     Caller caller = view.caller();
@@ -50,11 +52,13 @@ public class AnotherReviewController extends AbstractController {
             ReviewTypeOption.of(
                 caller,
                 channel.startUrl(),
-                view.assessment().reviews().stream()
+                view.assessment().standingReviews().stream()
                     .map(r -> r.type().id())
                     .collect(Collectors.toSet())));
     return PageResponses.show(
-        "cases/referral/types.vm", CaseHeader.subpage(view, "Open another review"), page);
+        "cases/referral/types.vm",
+        CaseHeader.subpage(view, "Open another review").withBanner(FlashMessage.textFor(done)),
+        page);
   }
 
   @GET

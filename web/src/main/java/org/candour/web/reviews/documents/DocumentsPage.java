@@ -56,7 +56,12 @@ public record DocumentsPage(
             review ->
                 new Item(
                     "Pack",
-                    review.type().name(),
+                    review.type().name()
+                        + review
+                            .closed()
+                            .filter(ending -> review.isSetAside())
+                            .map(ending -> ". " + ending.outcome())
+                            .orElse(""),
                     base + Urls.of("reviews", review.review(), "packs")))
         .toList();
   }

@@ -132,11 +132,7 @@ public record ReportSummary(
           case CHANGES_REQUESTED -> "yellow";
           case SIGNED_OFF -> superseded ? "yellow" : "green";
         },
-        notNeeded
-            ? "Your policy does not require this case to be reported to the "
-                + template.recipient()
-                + "."
-            : description,
+        notNeeded ? whyNotNeeded(view, review, template) : description,
         signs ? "Sign off the report" : editing,
         signedOff,
         attachHref(view, review, template),
@@ -145,6 +141,19 @@ public record ReportSummary(
             Link.to("Report (PDF)", href + "/download/pdf"),
             Link.to("Covering letter (Word)", letter),
             Link.to("Covering letter (PDF)", letter + "?format=pdf")));
+  }
+
+  private static String whyNotNeeded(CaseView view, ReviewStatus review, ReportTemplate template) {
+    if (review.isSetAside()) {
+      return "This review " + review.closed().orElseThrow().displayText();
+    }
+    return view.assessment()
+        .closure()
+        .map(closure -> "This case was " + closure.cause() + ".")
+        .orElse(
+            "Your policy does not require this case to be reported to the "
+                + template.recipient()
+                + ".");
   }
 
   private static String attachHref(CaseView view, ReviewStatus review, ReportTemplate template) {

@@ -3,14 +3,18 @@ package org.candour.web.reviews.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FilesView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.access.PaperStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.reviews.reports.ReportSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +37,7 @@ class DocumentsPageTest {
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void lists_the_letters_and_leaves_the_report_to_its_own_tab(CasePageFixture scene) {
     assertThat(html(scene.advance().view()))
-        .contains("/letters/referrer?format=pdf")
+        .contains("/letters/referrer?referral=3&amp;format=pdf")
         .doesNotContain("/reviews/review-1/report\"");
   }
 
@@ -67,5 +71,21 @@ class DocumentsPageTest {
     assertThat(html(outsiders))
         .contains(paper.paper().name(), "Restricted. Who can see it: " + paper.seenBy().get(0))
         .doesNotContain(link);
+  }
+
+  @Test
+  void a_review_opened_by_mistake_has_no_letters_and_is_not_the_type_of_the_case() {
+    CaseView view =
+        CasePageFixture.withStep("kent", "local-returns")
+            .replacedBy("rapid-review")
+            .with(
+                new ReviewEvent.ReviewSetAside(
+                    "review-2", Optional.empty(), Map.of("reason", new Value.Text("Wrong case."))))
+            .view();
+
+    assertThat(html(view))
+        .contains("review-1/letters", "Rapid Review. Opened by mistake")
+        .doesNotContain("review-2/letters", "; Rapid Review");
+    assertThat(ReportSummary.of(view, view.assessment().reviews().get(1))).isEmpty();
   }
 }
