@@ -7,6 +7,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -34,6 +35,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.meetings.AffectedMeetings;
+import org.jspecify.annotations.Nullable;
 
 /** Removes a section from the policy, after showing what refers to it. */
 @Path("p/{partnership}/policy/draft/removal")
@@ -53,7 +55,8 @@ public class SectionRemovalController extends AbstractController {
   @Inject ListService listService;
 
   @GET
-  public Response confirm(@Context UriInfo here) {
+  public Response confirm(@QueryParam("at") @Nullable String at, @Context UriInfo here) {
+    require(at != null);
     return flow().show(new FormData(here.getQueryParameters()));
   }
 
