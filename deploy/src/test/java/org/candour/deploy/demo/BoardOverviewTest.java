@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.command.AccessCommand;
@@ -28,6 +29,7 @@ import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.board.BoardOverviewService;
+import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
@@ -455,6 +457,43 @@ class BoardOverviewTest {
     assertThat(List.of(Measure.REFERRALS, Measure.DECISIONS))
         .map(in.apply("2022-04")::count)
         .containsExactly(0, 1);
+  }
+
+  @Test
+  void the_stored_figures_follow_each_change_on_the_same_day() throws Exception {
+    try (ReportingFixture own = new ReportingFixture("mk-together")) {
+      Supplier<List<PaperBlock>> figures =
+          () -> own.casework.boardOverview().today(MK).orElseThrow().paper().figures();
+      List<Runnable> changes =
+          List.of(
+              () ->
+                  own.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2025, 9, 1)),
+              () ->
+                  done(
+                      own.casework
+                          .cases()
+                          .execute(
+                              MK,
+                              "MK-2026-0003",
+                              new ActionCommand.AgreeActions(
+                                  "review-1",
+                                  Optional.empty(),
+                                  Optional.empty(),
+                                  Optional.empty(),
+                                  List.of(
+                                      new ActionCommand.AgreeActions.Agreed(
+                                          "Audit.",
+                                          "icb",
+                                          Optional.empty(),
+                                          ReportingFixture.TODAY,
+                                          Optional.of("It is done.")))),
+                              CommandOptions.now())));
+      for (Runnable change : changes) {
+        List<PaperBlock> before = figures.get();
+        change.run();
+        assertThat(figures.get()).isNotEqualTo(before);
+      }
+    }
   }
 
   private static GeneratedPaper paper(TenantUser user, boolean forPublication) {

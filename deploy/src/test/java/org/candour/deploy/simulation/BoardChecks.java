@@ -1,16 +1,28 @@
 package org.candour.deploy.simulation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.api.reporting.board.BoardOverviewResponse;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.board.BoardOverviewService;
+import org.candour.application.reporting.board.PaperBlock;
+import org.candour.application.reporting.board.PaperLayout;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.periodreports.BoardPaperTables;
+import org.candour.application.reporting.periodreports.ReportKey;
+import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.application.work.home.HomeView;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.body.Agency;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.progress.FirstLimit;
 
 /** Reads Home, the overview and its downloads. */
 record BoardChecks(World world, Reading reading) {
@@ -42,6 +54,68 @@ record BoardChecks(World world, Reading reading) {
         board().overdueActions(reading.reader()).orElseThrow().count(), Measure.ACTIONS_OVERDUE);
   }
 
+  /** The page's figures are stored, so one that is missing or stale is a fault too. */
+  void lastTwelveMonths() {
+    PaperLayout paper = board().today(reading.reader()).orElseThrow().paper();
+    Reading page = reading.in("Overview");
+    new PaperChecks(world, page).check(paper.passages("", List.of()));
+    Map.of(
+            PaperBlock.Kind.TIMELINESS,
+            List.of(Measure.ON_TIME, Measure.LATE),
+            PaperBlock.Kind.REVIEWS,
+            List.of(Measure.REVIEWS_PUBLISHED, Measure.REVIEWS_UNDER_WAY),
+            PaperBlock.Kind.COMPLETED,
+            Phrase.EVERY_ACTION)
+        .forEach(
+            (kind, measures) -> {
+              if (paper.ofKind(kind).findAny().isEmpty()) {
+                page.expect(0, measures.toArray(Measure[]::new));
+              }
+            });
+  }
+
+  /**
+   * Each figure of a highlight report covers the types of review in which its group has that step.
+   */
+  void highlightReports() {
+    for (ReviewType report : world.framework().matterTypes()) {
+      PeriodReportTemplate.of(report)
+          .filter(template -> template.months() == reading.period().months())
+          .flatMap(template -> template.draftingStep(report))
+          .ifPresent(sending -> highlightReport(report, Boards.bodyOf(sending.owner()).toList()));
+    }
+  }
+
+  private void highlightReport(ReviewType report, List<String> group) {
+    Stream<ReportTable> tables =
+        world
+            .casework()
+            .periodReports()
+            .view(reading.reader(), new ReportKey(report.id(), reading.period().id()))
+            .stream()
+            .flatMap(view -> view.sections().stream())
+            .flatMap(section -> section.tables().stream());
+    for (PaperBlock figure :
+        BoardPaperTables.paperIn(tables).map(PaperLayout::figures).orElse(List.of())) {
+      Predicate<TalliedReview> own =
+          review ->
+              review.type.steps().stream()
+                  .filter(
+                      step ->
+                          figure.kind() == PaperBlock.Kind.TIMELINESS
+                              ? FirstLimit.stepsOf(review.type).contains(step)
+                              : step.signsOffDocument())
+                  .flatMap(step -> Boards.bodyOf(step.owner()))
+                  .anyMatch(group::contains);
+      new PaperChecks(
+              world,
+              reading
+                  .in("Highlight report")
+                  .of(group.isEmpty() ? Tally.Scope.ALL : Tally.Scope.of(report.id(), own)))
+          .check(new PaperLayout(List.of(figure)).passages("", List.of()));
+    }
+  }
+
   void overview() {
     Reading page = reading.in("Overview");
     BoardOverview overview = board().view(reading.reader(), year()).orElseThrow();
@@ -68,12 +142,10 @@ record BoardChecks(World world, Reading reading) {
   }
 
   void downloads() {
-    reading
-        .in("Board paper")
-        .expectPaper(board().paper(reading.reader(), year(), false).orElseThrow());
-    reading
-        .in("Public board paper")
-        .expectPaper(board().paper(reading.reader(), year(), true).orElseThrow());
+    for (boolean forPublication : List.of(false, true)) {
+      new PaperChecks(world, reading.in(forPublication ? "Public board paper" : "Board paper"))
+          .check(board().paper(reading.reader(), year(), forPublication).orElseThrow().passages());
+    }
     ReviewLog log = board().log(reading.reader(), year()).orElseThrow();
     reading
         .in("Review log")

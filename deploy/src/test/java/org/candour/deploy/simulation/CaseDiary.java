@@ -137,7 +137,9 @@ final class CaseDiary {
 
   /** A deadline that had passed before the referral counts from the referral. */
   private List<LocalDate> passed(ReviewStatus review, Set<StepDeadline.State> states) {
-    return review.due().stream()
+    return review.steps().stream()
+        .flatMap(StepStatus::occurrences)
+        .flatMap(step -> step.due().stream())
         .filter(due -> !due.target() && states.contains(due.state()))
         .flatMap(due -> due.dueBefore().stream())
         .map(end -> Collections.max(List.of(LondonTime.dayOf(end), tallied.received)))

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.api.reporting.comparison.MeasuresResponse;
 import org.candour.application.reporting.comparison.Comparison;
@@ -18,6 +19,8 @@ import org.candour.document.write.pdf.PlainPassages;
 
 /** Reads Compare and its downloads, if the reader may. */
 record ComparisonChecks(World world, Reading reading) {
+
+  private static final Set<String> BY_OUTCOME = Set.of("learning review", "statutory review");
 
   void page() {
     compare(Comparison.ALL_TYPES)
@@ -34,7 +37,7 @@ record ComparisonChecks(World world, Reading reading) {
                                 ReviewCategories.of(review.type).contains(concept)
                                     || review
                                         .outcome
-                                        .filter(TalliedReview::leadsToReview)
+                                        .filter(any -> BY_OUTCOME.contains(concept))
                                         .filter(
                                             option ->
                                                 option
@@ -50,9 +53,7 @@ record ComparisonChecks(World world, Reading reading) {
 
   private static void page(Comparison comparison, Reading reading) {
     Reading page = reading.in("Compare");
-    comparison.charts().stream()
-        .filter(chart -> !chart.topic().startsWith("Concerns"))
-        .forEach(chart -> chart(chart, page));
+    comparison.charts().forEach(chart -> chart(chart, page));
     comparison.notes().forEach(page::expectSentences);
     page.expectSentences(comparison.definitions(comparison.charts()));
     MeasuresResponse.Compared response = MeasuresResponse.of(comparison).partnerships().get(0);
@@ -144,9 +145,7 @@ record ComparisonChecks(World world, Reading reading) {
       key.figures()
           .forEach(figure -> reading.expectSentences(figure.value() + " " + figure.caption()));
     } else if (!(passage instanceof Passage.Picture)) {
-      PlainPassages.texts(passage)
-          .filter(text -> !text.startsWith("The commonest concern"))
-          .forEach(reading::expectSentences);
+      PlainPassages.texts(passage).forEach(reading::expectSentences);
     }
   }
 

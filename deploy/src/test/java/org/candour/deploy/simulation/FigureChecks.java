@@ -60,13 +60,16 @@ final class FigureChecks {
     }
     for (ReportPeriod quarter : periods(ReportPeriod.QUARTER, since)) {
       reports.read(reading(all.get(turn++ % all.size()), quarter));
+      new BoardChecks(world, reading(world.cast().manager(), quarter)).highlightReports();
     }
   }
 
-  /** Checks only what every place counts with, back to the earliest import. */
+  /** Checks Overview, and what every place counts with, back to the earliest import. */
   void checkCounting() {
     followCalendar();
     TenantUser manager = world.cast().manager();
+    new BoardChecks(world, reading(manager, ReportPeriod.yearTo(world.clock().today())))
+        .lastTwelveMonths();
     ReviewSummaries summaries =
         world
             .services()

@@ -33,8 +33,8 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
           of("# of \\d+" + MET, Measure.ON_TIME),
           of("of #" + MET, Measure.ON_TIME, Measure.LATE),
           of("and dropped #", Measure.ACTIONS_NOT_COMPLETED),
-          of("# referrals? considered late", Measure.LATE),
-          of("missed its own limit in #", Measure.LATE),
+          of("# referrals? past the time limit", Measure.LATE),
+          of("and # (is|are) under way", Measure.REVIEWS_UNDER_WAY),
           of("# (full )?reviews? (\\w+ )?(under way|past)", Measure.REVIEWS_UNDER_WAY),
           of("We published #", Measure.REVIEWS_PUBLISHED),
           of("We concluded #", Measure.REVIEWS_CONCLUDED),
@@ -53,7 +53,6 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
           of("# actions? (was|were) in progress", Measure.ACTIONS_OPEN),
           of("^# decisions?\\.?$", Measure.DECISIONS),
           of("^# referral missed its limit", Measure.LATE),
-          of("missed its own limit in \\d+ of #", Measure.ON_TIME, Measure.LATE),
           reviews(
               "began the period with #",
               (reading, review) -> review.received.isBefore(reading.period().first()),
@@ -96,7 +95,7 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
               "We (?:have published|also describe) # [^.]* since",
               reading -> reading.publishedSince().count()),
           counting(
-              "# of \\d+ actions? we checked",
+              "# of (?:the )?\\d+ actions? we checked",
               reading ->
                   reading
                       .impacts()

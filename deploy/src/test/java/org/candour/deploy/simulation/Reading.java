@@ -23,8 +23,6 @@ import org.candour.application.reporting.figures.Measure;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
 import org.candour.document.write.chart.Chart;
-import org.candour.document.write.pdf.GeneratedPaper;
-import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.DelayKind;
@@ -286,24 +284,6 @@ record Reading(
   void expectChart(Chart chart) {
     expectPhrases(chart.headline());
     expectColumns(chart.columns(), chart.rows());
-  }
-
-  void expectPaper(GeneratedPaper paper) {
-    for (Passage passage : paper.passages()) {
-      if (passage instanceof Passage.Table table && table.heads().get(0).equals("Measure")) {
-        expectRows(table.rows(), 0);
-      } else if (passage instanceof Passage.Table table) {
-        expectColumns(
-            table.heads(),
-            table.rows().subList(0, table.rows().size() - (table.totalled() ? 1 : 0)));
-      } else if (passage instanceof Passage.Heading heading) {
-        expectPhrases(heading.text());
-      } else if (passage instanceof Passage.KeyFigures key) {
-        key.figures().forEach(figure -> expectPhrases(figure.value() + " " + figure.caption()));
-      } else if (passage instanceof Passage.Words words) {
-        expectPhrases(words.text());
-      }
-    }
   }
 
   /** Writes a workbook, and reads one of its sheets back. */

@@ -172,7 +172,7 @@ public record Comparison(
         List.of(
             keyFigure(Measure.REFERRALS, "referral", "received"),
                 keyFigure(Measure.DECISIONS, "decision", "made"),
-            keyFigure(Measure.LATE, "referral", "considered late"),
+            keyFigure(Measure.LATE, "referral", "past the time limit"),
                 keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue")));
   }
 

@@ -172,7 +172,7 @@ class ComparisonTest {
         .filteredOn(Passage.KeyFigures.class::isInstance)
         .singleElement()
         .asString()
-        .contains("value=6, caption=referrals considered late")
+        .contains("value=6, caption=referrals past the time limit")
         .doesNotContain("missed");
   }
 

@@ -1,0 +1,106 @@
+package org.candour.deploy.simulation;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Register;
+
+/**
+ * Compares a board paper's figures with the tally. A table or figure that it does not know is a
+ * fault.
+ */
+record PaperChecks(World world, Reading reading) {
+
+  /** The list of late work and its verdict are left to {@link LatenessChecks}. */
+  void check(List<Passage> paper) {
+    for (Passage passage : paper) {
+      if (passage instanceof Passage.Bars bars) {
+        reading.expectSame(
+            bars.name(),
+            bars.bars().stream().map(bar -> bar.label() + " " + bar.text()),
+            bars(bars.name()));
+      } else if (passage instanceof Passage.Table table) {
+        reviews(table);
+      } else if (!(passage instanceof Passage.StatusTable
+          || passage instanceof Passage.Verdict
+          || passage instanceof Passage.Numbered
+          || passage instanceof Passage.Chapter)) {
+        PlainPassages.texts(passage).forEach(reading::expectSentences);
+      }
+    }
+  }
+
+  private Stream<String> bars(String name) {
+    return switch (name) {
+      case "Timeliness" ->
+          Reading.frequencies(
+                  Stream.concat(
+                      reading.reviews(Measure.ON_TIME).map(review -> "On time"),
+                      reading.reviews(Measure.LATE).map(this::lateness)))
+              .entrySet()
+              .stream()
+              .map(each -> each.getKey() + " " + each.getValue());
+      case "Actions completed" ->
+          reading.actions().map(this::owner).distinct().flatMap(this::completedBy);
+      default -> Stream.of("no such chart");
+    };
+  }
+
+  private String lateness(TalliedReview review) {
+    if (!review.limitMet.isAfter(reading.end())) {
+      return "Done late";
+    }
+    return review.closed.isAfter(reading.end()) ? "Overdue, not yet done" : "Closed while overdue";
+  }
+
+  private Stream<String> completedBy(String owner) {
+    Reading own =
+        reading.of(
+            new Tally.Scope(
+                owner, reading.scope().reviews(), action -> owner(action).equals(owner)));
+    int all = own.counted(Phrase.EVERY_ACTION.toArray(Measure[]::new)).size();
+    return all == 0
+        ? Stream.empty()
+        : Stream.of(owner + " " + own.counted(Measure.ACTIONS_COMPLETED).size() + " of " + all);
+  }
+
+  private String owner(TalliedAction action) {
+    Register register =
+        world.framework().register().agency(action.agency).isPresent()
+            ? world.framework().register()
+            : world
+                .casework()
+                .partnerships()
+                .caller(world.cast().manager())
+                .orElseThrow()
+                .framework()
+                .register();
+    return register.agencyName(
+        register.agency(action.agency).flatMap(Agency::parent).orElse(action.agency));
+  }
+
+  private void reviews(Passage.Table table) {
+    List<String> published =
+        reading.reviews(Measure.REVIEWS_PUBLISHED).map(TalliedReview::kind).toList();
+    List<String> underWay =
+        reading.reviews(Measure.REVIEWS_UNDER_WAY).map(TalliedReview::kind).toList();
+    Stream<List<Object>> kinds =
+        Stream.concat(published.stream(), underWay.stream())
+            .distinct()
+            .map(
+                kind ->
+                    List.of(
+                        kind,
+                        Collections.frequency(published, kind),
+                        Collections.frequency(underWay, kind)));
+    reading.expectSame(
+        table.name(),
+        table.rows().stream(),
+        Stream.concat(
+            kinds, Stream.of(List.<Object>of("Total", published.size(), underWay.size()))));
+  }
+}
