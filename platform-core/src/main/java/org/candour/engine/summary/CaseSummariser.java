@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.PublicationRules;
@@ -61,9 +60,7 @@ public final class CaseSummariser {
   /** The same, for a caller that has already derived the case's tasks. */
   public CaseSummary summarise(String caseId, List<Task> tasks) {
     List<ReviewStatus> reviews =
-        assessment.mistake().isPresent()
-            ? List.of()
-            : assessment.reviews().stream().filter(review -> !review.isSetAside()).toList();
+        assessment.mistake().isPresent() ? List.of() : assessment.standingReviews();
     Map<String, ActionSummary> actions = plan.actions();
     return new CaseSummary(
         reviews.stream().map(review -> summary(caseId, review, actions)).toList(),
@@ -122,7 +119,6 @@ public final class CaseSummariser {
             .filter(action -> action.review().equals(review.review()))
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
             .toList(),
-        CaseSubject.of(assessment.facts()).everyone().size() - 1,
         conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
         route(review),
         review.delays());

@@ -105,10 +105,7 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
   /** The first review that stands also answers for the case's own duties. */
   private String answering(String review) {
     List<String> standing =
-        assessment.reviews().stream()
-            .filter(each -> !each.isSetAside())
-            .map(ReviewStatus::review)
-            .toList();
+        assessment.standingReviews().stream().map(ReviewStatus::review).toList();
     return standing.contains(review) ? review : standing.stream().findFirst().orElse("");
   }
 

@@ -24,7 +24,6 @@ import org.candour.engine.scrutiny.ReviewFigures;
  * @param ended empty while it is under way
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed
- * @param furtherSubjects how many people its case is about, besides the first
  * @param conduct its stages and concerns; empty if it is imported
  */
 public record ReviewSummary(
@@ -44,7 +43,6 @@ public record ReviewSummary(
     Optional<Position> position,
     List<RecommendationSummary> recommendations,
     List<ActionSummary> actions,
-    int furtherSubjects,
     Optional<ReviewFigures> conduct,
     Route route,
     List<Delay> delays) {
@@ -54,7 +52,7 @@ public record ReviewSummary(
     delays = List.copyOf(delays);
   }
 
-  /** Creates the summary of a review about one person. */
+  /** Creates the summary of a review whose conduct is not known. */
   public ReviewSummary(
       String subject,
       String reference,
@@ -89,7 +87,6 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        0,
         Optional.empty(),
         Route.ORDINARY,
         List.of());
@@ -277,7 +274,6 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        furtherSubjects,
         conduct,
         route,
         delays);
@@ -308,7 +304,6 @@ public record ReviewSummary(
         position,
         recommendations,
         others,
-        furtherSubjects,
         conduct,
         route,
         delays);
@@ -343,7 +338,6 @@ public record ReviewSummary(
             position.filter(now -> reached.test(now.since())),
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
-            furtherSubjects,
             conduct.map(figures -> figures.asAt(day)),
             route.asAt(day),
             delays.stream().flatMap(each -> each.asAt(day).stream()).toList()));

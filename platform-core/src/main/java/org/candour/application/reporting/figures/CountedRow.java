@@ -2,14 +2,11 @@ package org.candour.application.reporting.figures;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.domain.body.Register;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -65,25 +62,5 @@ public record CountedRow(ReviewSummary review, Optional<ActionSummary> action, L
 
   public static List<CountedRow> matching(List<CountedRow> rows, Predicate<CountedRow> wanted) {
     return rows.stream().filter(wanted).toList();
-  }
-
-  /**
-   * Says how many people some reviews are about, if any has several subjects.
-   *
-   * @param which describes the reviews, such as "received"
-   */
-  public static Optional<String> people(List<CountedRow> rows, String which) {
-    Map<String, Integer> byCase = new HashMap<>();
-    rows.forEach(row -> byCase.put(row.review().subject(), 1 + row.review().furtherSubjects()));
-    int people = byCase.values().stream().mapToInt(Integer::intValue).sum();
-    return people == byCase.size()
-        ? Optional.empty()
-        : Optional.of(
-            "%s %s %s about %s people."
-                .formatted(
-                    Plural.count(rows.size(), "review"),
-                    which,
-                    Plural.choose(rows.size(), "is", "are"),
-                    people));
   }
 }

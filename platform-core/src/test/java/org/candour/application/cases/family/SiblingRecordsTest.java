@@ -27,9 +27,6 @@ import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
-import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.summary.ReviewSummaries;
-import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
@@ -219,26 +216,5 @@ class SiblingRecordsTest {
     assertThat(preview(at.conflictedColleague(at.reference()), Siblings.OSCAR).copies())
         .extracting(Copy::label)
         .anyMatch(label -> label.contains("Attached file for the meeting on 19 January 2026"));
-  }
-
-  @Test
-  void count_as_one_review_about_two_people_in_the_figures(TestStore db) {
-    open(db);
-
-    ReviewSummaries summaries =
-        siblings
-            .casework()
-            .erasure()
-            .queries()
-            .read(at.manager(), request -> new ReviewSummaryQuery(request).read())
-            .orElseThrow();
-    List<CountedRow> rows =
-        summaries.reviews().stream()
-            .filter(review -> review.reference().equals(siblings.reference()))
-            .map(review -> new CountedRow(review, review.received()))
-            .toList();
-
-    assertThat(CountedRow.people(rows, "received"))
-        .contains("1 review received is about 2 people.");
   }
 }

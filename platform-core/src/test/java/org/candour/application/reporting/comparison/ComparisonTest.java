@@ -262,7 +262,6 @@ class ComparisonTest {
                 row.position(),
                 List.of(),
                 List.of(),
-                0,
                 Optional.of(conduct),
                 row.route(),
                 List.of()));

@@ -82,7 +82,6 @@ class FiguresTest {
           Optional.empty(),
           List.of(),
           List.of(),
-          0,
           Optional.empty(),
           route,
           List.of());
