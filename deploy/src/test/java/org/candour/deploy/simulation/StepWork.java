@@ -169,7 +169,9 @@ record StepWork(Visit visit) {
             .collect(Collectors.toSet());
     for (ReviewStatus review : visit.view().assessment().all()) {
       for (StepStatus status : review.steps()) {
-        if (status.sequence().filter(undermined::contains).isPresent()) {
+        // A decision's entry can also complete a duty.
+        if (!(status.step() instanceof Step.Obligation)
+            && status.sequence().filter(undermined::contains).isPresent()) {
           return new StepWork(visit.at(review.review(), status.step().id())).again();
         }
       }
