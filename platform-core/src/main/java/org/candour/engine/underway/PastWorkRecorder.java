@@ -109,7 +109,7 @@ public final class PastWorkRecorder {
 
   /** Orders by date. Within a day, a step comes before those that follow from it. */
   private List<ListedStep> datedSteps() {
-    return outline.steps().stream()
+    return outline.accepted().stream()
         .filter(step -> work.of(step).isPresent())
         .sorted(
             Comparator.comparing((ListedStep step) -> work.of(step).orElseThrow().on())

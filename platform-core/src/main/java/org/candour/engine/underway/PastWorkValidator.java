@@ -55,7 +55,7 @@ record PastWorkValidator(UnderWayOutline outline, PastWork work, Instant now) {
     Set<String> seen = new HashSet<>();
     for (PastStep past : work.steps()) {
       Optional<ListedStep> listed =
-          outline.steps().stream().filter(step -> step.is(past)).findFirst();
+          outline.accepted().stream().filter(step -> step.is(past)).findFirst();
       if (listed.isEmpty()) {
         reasons.add(
             Reason.input(

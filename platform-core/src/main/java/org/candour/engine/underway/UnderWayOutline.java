@@ -107,6 +107,16 @@ public final class UnderWayOutline {
     return stages.stream().flatMap(stage -> stage.steps().stream()).toList();
   }
 
+  /** Adds the steps that the policy has folded into others, which earlier clients still send. */
+  List<ListedStep> accepted() {
+    return Stream.concat(
+            steps().stream(),
+            type.steps().stream()
+                .filter(step -> step.isReplaced() || step.doneWith().isPresent())
+                .map(step -> listed(step, type)))
+        .toList();
+  }
+
   /** Returns the facts that say who it is about, and those that a deadline or branch depends on. */
   public List<Field> facts() {
     Set<String> atSteps =

@@ -111,6 +111,28 @@ class UnderWayPathwaysTest {
     assertThat(driver.assessment().findings()).hasSize(1);
   }
 
+  @Test
+  void accepts_a_step_that_the_policy_has_folded_into_another() {
+    YamlPolicyTexts texts = new YamlPolicyTexts();
+    Framework template =
+        texts.framework(
+            texts.begun(
+                "children",
+                new TemplateParameters(
+                    new PartnershipId("northshire"), "Northshire", "england-and-wales", TODAY)));
+    List<PastStep> steps =
+        List.of(
+            new PastStep("decision", false, RECEIVED, Optional.of("local-review"), Map.of()),
+            new PastStep("report-sign-off", false, RECEIVED, Optional.of("signed-off"), Map.of()),
+            new PastStep("report", false, RECEIVED, Optional.empty(), Map.of()));
+
+    UnderWayCase added =
+        new Walk(UnderWayOutline.of(template, "rapid-review").orElseThrow(), 0)
+            .add(steps, List.of());
+
+    assertThat(added.review().step("report").orElseThrow().state()).isEqualTo(StepStatus.State.MET);
+  }
+
   private static JournalEvent draft(int number) {
     String hash = "%064x".formatted(number);
     return new FileEvent.FileAttached(
