@@ -18,6 +18,7 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.common.Link;
@@ -64,20 +65,22 @@ public record ScrutinyHomePage(
       List<LateCounts> late,
       Function<TenantUser, Optional<PolicyWords.Share>> timeliness,
       LocalDate today) {
+    List<String> overdue =
+        workspaces.stream()
+            .filter(
+                workspace ->
+                    workspace
+                        .nextTask()
+                        .flatMap(ScrutinyWorkspace.Task::due)
+                        .filter(today::isAfter)
+                        .isPresent())
+            .map(ScrutinyHomePage::name)
+            .toList();
     return new ScrutinyHomePage(
         Plural.choose(
             workspaces.size(), "Your scrutiny", "Your " + workspaces.size() + " partnerships"),
         LateCounts.sum(late),
-        workspaces.stream()
-            .flatMap(
-                workspace ->
-                    workspace
-                        .nextTask()
-                        .filter(task -> task.due().filter(today::isAfter).isPresent())
-                        .map(task -> "You have overdue work in " + name(workspace) + ".")
-                        .stream())
-            .findFirst()
-            .orElse(""),
+        overdue.isEmpty() ? "" : "You have overdue work in " + Sentence.and(overdue) + ".",
         workspaces.stream()
             .flatMap(workspace -> casesLeft(workspace).stream())
             .findFirst()
