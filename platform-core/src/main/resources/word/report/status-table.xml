@@ -1,7 +1,7 @@
 ## The StatusTable in the context as passage.
 #macro(coloured $value $colour $bold)<w:r><w:rPr>#if($bold)<w:b/>#end<w:color w:val="$colour"/></w:rPr>#words($value)</w:r>#end
 #macro(below $value $colour)#if($value != '')<w:r><w:br/></w:r>#coloured($value $colour false)#end#end
-#macro(sourceAndNote $label)#if($label.source() != '')#run(' ' false)#coloured($label.source() '484949' false)#end#below($label.note() '484949')#end
+#macro(sourceAndNote $label)#below($label.source() '484949')#below($label.note() '484949')#end
 #macro(richCell $at)<w:tc><w:tcPr><w:tcW w:w="$widths.get($at)" w:type="dxa"/><w:tcBorders>#rule('bottom' 6 'CECECE')</w:tcBorders></w:tcPr><w:p><w:pPr>#flow($cellStyle false '')#if($at > 0)<w:ind w:left="160"/>#end</w:pPr>$bodyContent</w:p></w:tc>#end
 #set($widths = $report.statusWidths())
 #set($numeric = [false, false, false, false])

@@ -61,8 +61,8 @@ class BoardPaperTest {
                   .orElseThrow()
                   .toString())
           .as("for a group with no members")
-          .contains("Recurring tasks", "overdue")
-          .doesNotContain("MK-2026-0004");
+          .contains("Child Death Group")
+          .doesNotContain("MK-2026-0004", "text=Child Death Group highlight report");
     } finally {
       fixture.close();
     }

@@ -34,6 +34,7 @@ import org.candour.application.reporting.late.LateItem.Kind;
 import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
+import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -95,6 +96,7 @@ class LateListTest {
         .isNotEmpty()
         .noneMatch(item -> item.kind() == Kind.REVIEW);
     assertThat(paper(Optional.of("review-group")).items())
+        .filteredOn(item -> item.kind() != Kind.BUSINESS)
         .flatMap(LateItem::tasks)
         .isNotEmpty()
         .allMatch(task -> task.owner().contains("Review Group"));
@@ -188,6 +190,23 @@ class LateListTest {
         new DelayCommand.ReviewDelay(
             "review-1", DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "The inquest of " + name));
     assertThat(paper(Optional.empty()).toString()).contains("Not quoted").doesNotContain(name);
+
+    execute(
+        new DelayCommand.ReviewDelay(
+            "review-1", DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "It is adjourned."));
+    assertThat(highlightReport())
+        .contains(FULL_REVIEW, "for an inquest")
+        .doesNotContain("adjourned");
+    done(
+        fixture
+            .casework
+            .access()
+            .execute(
+                UNIT,
+                FULL_REVIEW,
+                new AccessCommand.DeclareConflict(new PersonId("helen-marsh"), "A friend."),
+                CommandOptions.now()));
+    assertThat(highlightReport()).contains("may be incomplete").doesNotContain(FULL_REVIEW);
 
     done(
         fixture
@@ -330,6 +349,15 @@ class LateListTest {
     assertThat(boardPaper(MEMBER))
         .contains("Answer the scrutineer’s challenge")
         .doesNotContain("Why no review");
+  }
+
+  private String highlightReport() {
+    return fixture
+        .casework
+        .periodReports()
+        .paper(UNIT, new ReportKey("review-highlight-report", "2026-04"))
+        .orElseThrow()
+        .toString();
   }
 
   private void advance(long days) {

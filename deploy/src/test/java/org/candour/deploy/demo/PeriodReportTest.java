@@ -26,6 +26,7 @@ import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -46,7 +47,6 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -337,36 +337,18 @@ class PeriodReportTest {
 
   @Test
   void withholds_a_frozen_quotation_while_it_is_protected_and_loses_it_when_it_is_erased() {
-    String action = "Audit the $1 ward | weekly.\nThen visit 9 Quince Lane.";
+    String finding = "Audit the $1 ward | weekly.\nThen visit 9 Quince Lane.";
     String reference = publishedCase();
-    LocalDate yesterday = TODAY.minusDays(1);
-    ActionCommand.AgreeActions.Agreed overdue =
-        new ActionCommand.AgreeActions.Agreed(
-            action,
-            "mkuh",
-            Optional.empty(),
-            yesterday,
-            Optional.of("Fewer falls."),
-            Optional.empty());
     done(
         casework
-            .cases()
+            .learning()
             .execute(
                 MK,
                 reference,
-                new ActionCommand.AgreeActions(
-                    REVIEW,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of("Improve."),
-                    List.of(overdue)),
-                new CommandOptions(
-                    EntryBasis.REPORT,
-                    Optional.of(new OnDate(yesterday)),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty())));
-    ReportKey key = start(MK, "delivery-highlight-report", "2026-04");
+                new LearningCommand.RecordFinding(
+                    REVIEW, finding, List.of("neglect"), false, false, false, List.of(), true),
+                NOW));
+    ReportKey key = start(MK, ANNUAL, "2025-04");
     writeAll(MK, key);
     PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
     assertThat(sent.differences()).isEmpty();
@@ -497,29 +479,6 @@ class PeriodReportTest {
     assertThat(page(sent))
         .contains("We concluded 1", "We completed 1 action")
         .doesNotContain("Concerns were not shared", "Agree a protocol", "Private title", "OLD-");
-  }
-
-  @Test
-  void a_highlight_report_quotes_unpublished_actions_and_only_those_of_its_group() {
-    fixture.importReviews(
-        MK,
-        1,
-        "adult-rapid-review",
-        "sar",
-        LocalDate.of(1998, 5, 6),
-        ActionSummary.Status.IN_PROGRESS);
-
-    assertThat(
-            Stream.of("review", "child-death")
-                .map(
-                    group ->
-                        reports
-                            .paper(MK, new ReportKey(group + "-highlight-report", "2026-01"))
-                            .orElseThrow()
-                            .toString()))
-        .noneMatch(paper -> paper.contains("confidential action"))
-        .filteredOn(paper -> paper.contains("Agree a protocol"))
-        .hasSize(1);
   }
 
   @Test

@@ -291,7 +291,9 @@ final class LatenessChecks {
                         .filter(Passage.StatusTable.Row::urgent)
                         .flatMap(
                             row ->
-                                Stream.of(group.heading().text(), row.detail())
+                                Stream.of(
+                                        (group.heading().text() + "; " + row.detail())
+                                            .split("; ", -1))
                                     .map(owner -> List.<Object>of(owner, row.date()))))
             .collect(Collectors.toSet());
     same(

@@ -54,7 +54,7 @@ public record RecurringDutyCalculator(
   /** The pseudo-step of a deadline row for a required meeting. No duty has this id. */
   public static final String MEETING = "next meeting";
 
-  /** The same for the oldest meeting that a body has missed since it last met. */
+  /** The same for each meeting that a body has missed since it last met. */
   private static final String MISSED_MEETING = "missed meeting";
 
   /** Whether a deadline row is for a meeting, whether required or missed. */
@@ -296,15 +296,13 @@ public record RecurringDutyCalculator(
 
   /** A missed meeting is nobody's task, because the next one is. */
   private Stream<DueRow> meetingRows(String body, DutyHistory history) {
-    List<RecurringObligation> programme = programme(body, history);
-    return Stream.concat(
-        programme.stream()
-            .filter(meeting -> meeting.expected().open())
-            .flatMap(meeting -> row(meeting, MEETING, state(meeting, body, history)).stream()),
-        RecurringObligation.oldestOutstanding(programme, body)
-            .filter(meeting -> !meeting.expected().open())
-            .flatMap(missed -> row(missed, MISSED_MEETING, DueRow.DORMANT))
-            .stream());
+    return programme(body, history).stream()
+        .map(
+            meeting ->
+                meeting.expected().open()
+                    ? row(meeting, MEETING, state(meeting, body, history))
+                    : row(meeting, MISSED_MEETING, DueRow.DORMANT))
+        .flatMap(Optional::stream);
   }
 
   /** Returns the ids of the bodies that have deadline rows. */

@@ -195,7 +195,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
         cause,
         new ReviewStepKey(request.review(), section.id()),
         Task.Kind.WRITE_SECTION,
-        TaskOwner.of(request.author(), "its author"),
+        TaskOwner.of(request.author(), "the section’s author"),
         "Write the report section “" + section.name() + "”",
         Optional.of(Task.Due.endOf(request.due())));
   }

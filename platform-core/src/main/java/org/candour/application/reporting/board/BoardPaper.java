@@ -68,7 +68,7 @@ record BoardPaper(RequestContext request) {
 
   private List<PaperBlock> ofYear(ReportPeriod year, boolean whole) {
     PaperDrafter drafter = drafter(query -> query.readSince(year.first()));
-    return whole ? drafter.forPeriod(year, Optional.empty()) : drafter.totals(year);
+    return whole ? drafter.forYear(year) : drafter.totals(year);
   }
 
   private PaperDrafter drafter(Function<ReviewSummaryQuery, ReviewSummaries> read) {

@@ -56,33 +56,55 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
 
   /** Names the oldest tasks, the review's own time limit and any challenge, and counts the rest. */
   private Stream<PaperBlock.Line> tasks(LateItem item) {
+    List<List<LateTask>> tasks = merged(item.tasks());
     List<PaperBlock.Line> lines = new ArrayList<>();
-    for (LateTask task : item.tasks()) {
+    for (List<LateTask> same : tasks) {
       if (lines.size() < OLDEST_NAMED
-          || task.ofReview()
-          || task.standing() == Standing.CHALLENGED) {
-        List<String> heading = lines.isEmpty() ? heading(item) : List.of("", "", "");
-        lines.add(
-            PaperBlock.Line.of(
-                    sources.apply(item),
-                    heading.get(0),
-                    heading.get(1),
-                    heading.get(2),
-                    task.name(),
-                    task.owner(),
-                    date(task),
-                    dateNote(task),
-                    overdue(task))
-                .linkedTo(item.path()));
+          || same.stream()
+              .anyMatch(task -> task.ofReview() || task.standing() == Standing.CHALLENGED)) {
+        lines.add(line(item, lines.isEmpty() ? heading(item) : List.of("", "", ""), same));
       }
     }
-    int more = item.tasks().size() - lines.size();
+    int more = tasks.size() - lines.size();
     if (more > 0) {
       lines.add(
           PaperBlock.Line.of(
               List.of(), "", "", "", Plural.count(more, "more task"), "", "", "", ""));
     }
     return lines.stream();
+  }
+
+  /**
+   * A task has one line, however many dates it has missed, and however many owe it by the first.
+   */
+  private static List<List<LateTask>> merged(List<LateTask> tasks) {
+    List<List<LateTask>> byOwner =
+        grouped(tasks, task -> List.of(task.name(), task.owner())).toList();
+    return grouped(
+            byOwner, own -> List.of(own.get(0).name(), own.get(0).first(), own.get(0).status()))
+        .map(alike -> alike.stream().flatMap(List::stream).toList())
+        .toList();
+  }
+
+  private PaperBlock.Line line(LateItem item, List<String> heading, List<LateTask> same) {
+    LateTask first = same.get(0);
+    Stream<String> limit =
+        same.stream()
+            .filter(task -> task.ofReview() && !task.first().equals(first.first()))
+            .limit(1)
+            .map(task -> "Whole review: " + date(task));
+    return PaperBlock.Line.of(
+            sources.apply(item),
+            heading.get(0),
+            heading.get(1),
+            heading.get(2),
+            first.name(),
+            same.stream().map(LateTask::owner).distinct().collect(Collectors.joining("; ")),
+            date(first),
+            Stream.concat(Stream.of(dateNote(first)).filter(note -> !note.isEmpty()), limit)
+                .collect(Collectors.joining(". ")),
+            overdue(first))
+        .linkedTo(item.path());
   }
 
   /** Recurring tasks share one heading. */
@@ -95,7 +117,7 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
         item.reason().isEmpty()
             ? item.delay()
             : (Sentence.withFullStop(item.delay()) + " " + item.reason()).strip();
-    return List.of(item.title(), item.source(), reason);
+    return List.of(item.title(), item.label(), reason);
   }
 
   private String date(LateTask task) {
@@ -132,7 +154,7 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
                       open
                           ? oldest.title()
                           : Plural.count(alike.size(), "action") + " from " + task.name(),
-                      open ? oldest.source() : "",
+                      open ? oldest.label() : "",
                       oldest.reason(),
                       task.status(),
                       task.owner(),
@@ -147,8 +169,7 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
     return task.standing() == Standing.OVERDUE ? PaperLayout.YES : "No";
   }
 
-  private static Stream<List<LateItem>> grouped(
-      List<LateItem> items, Function<LateItem, Object> key) {
+  private static <T> Stream<List<T>> grouped(List<T> items, Function<T, Object> key) {
     return items.stream()
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values()

@@ -43,14 +43,30 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
    */
   List<PaperBlock> forBoard(boolean circulated) {
     List<PaperBlock> figures = new StoredFigures(records()).current(summaries);
-    return whole(Optional.empty(), circulated, figures, ReportPeriod.yearTo(summaries.day()));
+    return forBoard(circulated, figures, ReportPeriod.yearTo(summaries.day()));
   }
 
-  /**
-   * Returns the same for a period that the summaries cover, and only one group's work if it is
-   * given.
-   */
-  public List<PaperBlock> forPeriod(ReportPeriod period, Optional<String> group) {
+  /** Returns the same, to be circulated, for a year that the summaries cover. */
+  List<PaperBlock> forYear(ReportPeriod year) {
+    return forBoard(true, figures(year).blocks(), year);
+  }
+
+  private List<PaperBlock> forBoard(
+      boolean circulated, List<PaperBlock> figures, ReportPeriod period) {
+    LateListQuery query = new LateListQuery(request);
+    Copy copy =
+        new Copy(
+            Optional.empty(),
+            circulated,
+            circulated ? "the person who made this copy" : "you",
+            circulated && !new ReviewSummaryQuery(request).conflicts().isEmpty());
+    return whole(
+        copy, circulated ? query.forPaper(Optional.empty()) : query.forReader(), figures, period);
+  }
+
+  /** Returns a highlight report, which has only one group's work if that is given. */
+  public List<PaperBlock> forReport(
+      ReviewType report, ReportPeriod period, Optional<String> group) {
     PaperFigures all = figures(period);
     List<PaperBlock> figures =
         group
@@ -74,7 +90,14 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                         .flatMap(Optional::stream)
                         .toList())
             .orElseGet(all::blocks);
-    return whole(group, true, figures, period);
+    ReportAudience audience = ReportAudience.of(request, report);
+    ReviewSummaries shared = audience.narrow(summaries);
+    return new PaperDrafter(request, shared, blind)
+        .whole(
+            new Copy(group, true, "one of this report’s readers", !audience.closed().isEmpty()),
+            audience.narrow(new LateListQuery(request).forPaper(group), shared),
+            figures,
+            period);
   }
 
   /** Returns the figures alone. */
@@ -88,15 +111,24 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
     return blocks;
   }
 
+  /**
+   * Whom a paper is for.
+   *
+   * @param readers names those whose access limits it
+   * @param incomplete whether to say that a case is closed to them
+   */
+  private record Copy(
+      Optional<String> group, boolean circulated, String readers, boolean incomplete) {}
+
   private List<PaperBlock> whole(
-      Optional<String> group, boolean circulated, List<PaperBlock> figures, ReportPeriod period) {
-    LateListQuery query = new LateListQuery(request);
-    LateList late = circulated ? query.forPaper(group) : query.forReader();
+      Copy copy, LateList late, List<PaperBlock> figures, ReportPeriod period) {
+    Optional<String> group = copy.group();
     List<PaperBlock> blocks = new ArrayList<>(new LateBlocks(late, this::sources).all());
-    if (circulated && !new ReviewSummaryQuery(request).conflicts().isEmpty()) {
-      blocks.set(0, withWarning(blocks.get(0)));
+    if (copy.incomplete()) {
+      blocks.set(0, withWarning(blocks.get(0), copy.readers()));
     }
-    decisions(late, group, new MatterTitles(request, summaries, circulated)).ifPresent(blocks::add);
+    decisions(late, group, new MatterTitles(request, summaries, copy.circulated()))
+        .ifPresent(blocks::add);
     blocks.addAll(shown(figures));
     blocks.add(
         method(
@@ -105,26 +137,28 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                         body ->
                             "This report covers only the work that "
                                 + groupName(body)
-                                + " or its chair owes, and the actions from its own meetings. ")
+                                + " or its chair owes, the business that it opens, and the actions from its own meetings. ")
                     .orElse("")
                 + "The list of late work covers any year, and any action that was dropped"
                 + late.droppedSince()
                     .map(day -> " at or since the meeting on " + Sentence.day(day))
                     .orElse("")
                 + ". It leaves out any case that a conflict of interest, a blind step or a blind audit hides from "
-                + (circulated ? "the person who made this copy" : "you")
+                + copy.readers()
                 + ". Late work stays overdue if its date is moved, and a delay does not stop the clock. A line for several actions gives the oldest date."
                 + (shown(figures).isEmpty() ? "" : " " + counting(period))));
     return blocks;
   }
 
   /** The warning is the same whether or not the missing case is late, so it gives nothing away. */
-  private static PaperBlock withWarning(PaperBlock verdict) {
+  private static PaperBlock withWarning(PaperBlock verdict, String readers) {
     return PaperBlock.text(
         verdict.kind(),
         verdict.heading(),
         (verdict.note()
-                + " This copy may be incomplete, because at least one case is closed to the person who made it. Ask the business unit for a full copy.")
+                + " This copy may be incomplete, because at least one case is closed to "
+                + readers
+                + ". Ask the business unit for the full list.")
             .strip());
   }
 
@@ -142,6 +176,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
 
   private Optional<PaperBlock> decisions(
       LateList late, Optional<String> group, MatterTitles titles) {
+
     Set<String> boards = Boards.ownerCodes(framework());
     WaitingItems waiting =
         new WaitingItems(
@@ -150,7 +185,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
             owner ->
                 group
                     .map(OwedTask.Party.of(owner)::belongsTo)
-                    .orElse(boards.contains(owner.code())));
+                    .orElseGet(() -> boards.contains(owner.code())));
     List<PaperBlock.Line> lines =
         Stream.concat(
                 waiting

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.body.MeetingProgramme;
+import org.candour.domain.body.Post;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
@@ -30,9 +31,17 @@ public final class Boards {
     return approvers(framework).flatMap(Boards::bodyOf).collect(Collectors.toSet());
   }
 
-  /** Returns the codes of the owners that act as the board. */
+  /** Returns the codes of the owners that act as the board, or chair it. */
   public static Set<String> ownerCodes(Framework framework) {
-    return approvers(framework).map(Owner::code).collect(Collectors.toSet());
+    return Stream.<Stream<Owner>>of(
+            approvers(framework),
+            of(framework).stream().map(body -> new Owner.ChairOf(body, body)),
+            framework.posts().values().stream()
+                .filter(Post::independentChair)
+                .map(post -> new Owner.HolderOf(post.id(), post.name())))
+        .flatMap(owners -> owners)
+        .map(Owner::code)
+        .collect(Collectors.toSet());
   }
 
   public static Stream<Owner> approvers(Framework framework) {

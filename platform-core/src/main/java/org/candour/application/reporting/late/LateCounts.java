@@ -32,7 +32,10 @@ public record LateCounts(Map<Key, Long> counts) {
   }
 
   public long count(LateItem.Kind kind, LateItem.Standing standing) {
-    return counts.getOrDefault(new Key(kind, standing), 0L);
+    return counts.getOrDefault(new Key(kind, standing), 0L)
+        + (standing == LateItem.Standing.OVERDUE
+            ? count(kind, LateItem.Standing.AWAITING_SIGN_OFF)
+            : 0);
   }
 
   public long count(LateItem.Standing standing) {
@@ -73,6 +76,9 @@ public record LateCounts(Map<Key, Long> counts) {
 
   private String amount(LateItem.Kind kind, LateItem.Standing standing) {
     long number = count(kind, standing);
+    if (standing == LateItem.Standing.AWAITING_SIGN_OFF) {
+      return number + " overdue " + kind.noun(number);
+    }
     boolean further =
         standing != LateItem.Standing.OVERDUE
             && standing != LateItem.Standing.DROPPED

@@ -1,7 +1,6 @@
 package org.candour.application.reporting.late;
 
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,6 +10,7 @@ import org.candour.application.meetings.DueDuty;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.OwedTask;
 
@@ -36,14 +36,28 @@ record LateDuties(RequestContext request) {
 
   private Optional<SingleTask> meeting(String body, List<DueRow> passed) {
     Owner group = new Owner.OfBody(body, request.bodyName(body));
-    return passed.stream()
-        .filter(
-            row ->
-                RecurringDutyCalculator.isMeeting(row)
-                    && row.responsibleParty().equals(group.code()))
-        .map(row -> LondonTime.lastDay(row.dueAt()))
-        .min(Comparator.naturalOrder())
-        .map(due -> task(group.code(), "Hold a meeting and record its attendance", group, due, ""));
+    List<LocalDate> missed =
+        passed.stream()
+            .filter(
+                row ->
+                    RecurringDutyCalculator.isMeeting(row)
+                        && row.responsibleParty().equals(group.code()))
+            .map(row -> LondonTime.lastDay(row.dueAt()))
+            .distinct()
+            .sorted()
+            .toList();
+    return missed.stream()
+        .findFirst()
+        .map(
+            due ->
+                task(
+                    group.code(),
+                    "Hold a meeting and record its attendance (missed "
+                        + Plural.times(missed.size())
+                        + ")",
+                    group,
+                    due,
+                    ""));
   }
 
   private static SingleTask task(String id, String name, Owner owner, LocalDate due, String path) {

@@ -54,6 +54,26 @@ public record LateItem(
         .orElse(worst);
   }
 
+  /** Returns its reference or, for an imported review, the name that the reader may see. */
+  public String label() {
+    return reference.equals(LateSources.PAST_REVIEW) ? source : reference;
+  }
+
+  /** Returns the work of a case as someone who cannot open that case sees it. */
+  public LateItem withoutTypedText() {
+    return new LateItem(
+        kind,
+        id,
+        kind == Kind.ACTION ? "" : title,
+        reference,
+        reference,
+        standing,
+        tasks,
+        delay,
+        "",
+        Optional.empty());
+  }
+
   public Optional<DueDates> dates() {
     return lead().dates();
   }
@@ -100,8 +120,8 @@ public record LateItem(
     PAST_TARGET("is past its target date", "are past their target dates"),
     WAITING("has waited over 3 months", "have waited over 3 months"),
     CHALLENGED("has an unanswered challenge", "have unanswered challenges"),
-    AWAITING_SIGN_OFF(
-        "is past its date and awaiting sign-off", "are past their dates and awaiting sign-off"),
+    /** It also counts as overdue, as it does in every other figure. */
+    AWAITING_SIGN_OFF("is awaiting sign-off", "are awaiting sign-off"),
     POSTPONED("has been postponed", "have been postponed"),
     DROPPED("has been dropped", "have been dropped");
 

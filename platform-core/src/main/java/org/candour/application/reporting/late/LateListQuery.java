@@ -16,6 +16,7 @@ import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.OwedTask;
@@ -55,7 +56,8 @@ public record LateListQuery(RequestContext request) {
     UnfinishedWork unfinished = unfinished(withRows, Optional.empty());
     List<LateWork> found =
         Stream.concat(
-                actions(unfinished, Optional.empty()), tasks(unfinished, withRows, task -> true))
+                actions(unfinished, Optional.empty()),
+                tasks(unfinished, withRows, Optional.empty()))
             .toList();
     Map<String, String> caseIds =
         unfinished.cases().keySet().stream()
@@ -93,12 +95,7 @@ public record LateListQuery(RequestContext request) {
     LateSources sources = new LateSources(request, unfinished, others != SearchScope.Others.NONE);
     sources.read(actions);
     List<Row> rows =
-        Stream.concat(
-                actions.stream(),
-                tasks(
-                    unfinished,
-                    EVERY_LIST,
-                    task -> group.map(task.owner()::belongsTo).orElse(true)))
+        Stream.concat(actions.stream(), tasks(unfinished, EVERY_LIST, group))
             .map(work -> new Row(work, work.wording(sources)))
             .toList();
     sources.logAccess();
@@ -130,9 +127,10 @@ public record LateListQuery(RequestContext request) {
         droppedSince);
   }
 
-  /** Finds the work other than actions in which a wanted task is behind. */
+  /** Finds the work other than actions that is behind, or only a group's. */
   private Stream<LateWork> tasks(
-      UnfinishedWork unfinished, Set<HomeList> withRows, Predicate<OwedTask> wanted) {
+      UnfinishedWork unfinished, Set<HomeList> withRows, Optional<String> group) {
+    Predicate<OwedTask> wanted = task -> group.map(task.owner()::belongsTo).orElse(true);
     List<LateWork> reviews = new ArrayList<>();
     List<SingleTask> single = new ArrayList<>(new LateDuties(request).all().toList());
     LateReferrals referrals = new LateReferrals(request);
@@ -142,7 +140,11 @@ public record LateListQuery(RequestContext request) {
             (row, summary) -> {
               referrals.withoutReview(row, summary).ifPresent(single::add);
               for (ReviewSummary review : summary.reviews()) {
-                LateReview.of(review, summary.tasks().stream().filter(wanted), request.now())
+                boolean ownBusiness = group.filter(body -> opens(body, review)).isPresent();
+                LateReview.of(
+                        review,
+                        summary.tasks().stream().filter(task -> ownBusiness || wanted.test(task)),
+                        request.now())
                     .ifPresent(reviews::add);
               }
             });
@@ -156,6 +158,16 @@ public record LateListQuery(RequestContext request) {
     }
     return Stream.concat(
         reviews.stream(), single.stream().filter(late -> wanted.test(late.task())));
+  }
+
+  /** Whether the policy lets this group, and no other, open that kind of business. */
+  private boolean opens(String body, ReviewSummary matter) {
+    return request.caller().framework().pathway(matter.type()).filter(ReviewType::isMatter).stream()
+        .flatMap(type -> type.referral().by().stream())
+        .flatMap(Boards::bodyOf)
+        .distinct()
+        .toList()
+        .equals(List.of(body));
   }
 
   private Stream<LateAction> actions(UnfinishedWork unfinished, Optional<LocalDate> droppedSince) {

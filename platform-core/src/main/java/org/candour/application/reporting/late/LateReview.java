@@ -2,9 +2,7 @@ package org.candour.application.reporting.late;
 
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -74,18 +72,9 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
     return LateSources.reference(review);
   }
 
-  /** A task that has missed several dates is listed once, and again for the review's own limit. */
   @Override
   public List<LateTask> tasks(RequestContext request) {
-    Map<List<Object>, LateTask> tasks = new LinkedHashMap<>();
-    for (OwedTask owed : behind) {
-      LateTask task = LateTask.of(owed, request);
-      tasks.putIfAbsent(List.of(owed.step(), task.owner(), task.ofReview()), task);
-    }
-    List<LateTask> limits = tasks.values().stream().filter(LateTask::ofReview).toList();
-    return tasks.values().stream()
-        .filter(task -> task.ofReview() || limits.stream().noneMatch(limit -> limit.covers(task)))
-        .toList();
+    return behind.stream().map(task -> LateTask.of(task, request)).distinct().toList();
   }
 
   @Override

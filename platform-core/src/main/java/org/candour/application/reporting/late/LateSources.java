@@ -33,7 +33,7 @@ import org.candour.engine.summary.ReviewSummary;
 /** Opens the records that the list quotes, each once and only as far as the reader may. */
 final class LateSources {
   /** An imported reference is free text, which may include a name. */
-  private static final String PAST_REVIEW = "Past review";
+  static final String PAST_REVIEW = "Past review";
 
   private final RequestContext request;
   private final Function<ReviewSummary, ReviewSummaries.Access> access;

@@ -44,14 +44,6 @@ public record LateTask(
         task.ofReview());
   }
 
-  /** Whether it is the same task as another, and is at least as bad and as old. */
-  boolean covers(LateTask other) {
-    return name.equals(other.name)
-        && owner.equals(other.owner)
-        && standing.compareTo(other.standing) <= 0
-        && (standing != other.standing || !first.orElseThrow().isAfter(other.first.orElseThrow()));
-  }
-
   /** Empty while the task is on course. */
   static Optional<Standing> standingOf(OwedTask.Timing timing, Instant now) {
     if (!timing.isBehind(now)) {

@@ -25,7 +25,7 @@ public final class BoardPaperTables {
     Map<PaperBlock.Kind, Integer> numbers = new EnumMap<>(PaperBlock.Kind.class);
     for (PaperBlock block :
         new PaperDrafter(draft.request, draft.today, draft.blind)
-            .forPeriod(draft.period, sender(type))) {
+            .forReport(type, draft.period, sender(type))) {
       tables.add(
           new ReportTable(
               idPrefix(section.id(), block.kind()) + numbers.merge(block.kind(), 1, Integer::sum),

@@ -245,10 +245,9 @@ final class ReportHtml {
   }
 
   private void statusLabel(String attributes, Passage.StatusTable.Label label) {
-    out.append("<th scope=\"row\"").append(attributes).append("><p>");
-    text("span", "", label.text());
-    text("span", " class=\"source\"", " " + label.source());
-    out.append("</p>");
+    out.append("<th scope=\"row\"").append(attributes).append('>');
+    text("p", "", label.text());
+    text("p", " class=\"source\"", label.source());
     text("p", " class=\"source\"", label.note());
     out.append("</th>");
   }

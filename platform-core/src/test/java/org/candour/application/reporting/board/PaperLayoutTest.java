@@ -94,6 +94,36 @@ class PaperLayoutTest {
   }
 
   @Test
+  void gives_a_task_one_line_with_its_first_date_and_every_owner_who_missed_that() {
+    LateTask police = task("Return", 9, false);
+    LateTask health =
+        new LateTask(
+            "Return",
+            "Health",
+            police.first(),
+            police.dates(),
+            false,
+            Standing.OVERDUE,
+            "Overdue",
+            false);
+    LateItem review =
+        item(
+            LateItem.Kind.REVIEW,
+            "AL-1",
+            police,
+            health,
+            task("Book", 8, false),
+            task("Decide", 7, false),
+            task("Decide", 2, true));
+
+    assertThat(rows(layout(List.of(review))))
+        .containsExactly(
+            "Return Police; Health 23 Mar 2027",
+            "Book Police 24 Mar 2027",
+            "Decide Police 25 Mar 2027\nWhole review: 30 Mar 2027");
+  }
+
+  @Test
   void gives_actions_that_the_reader_cannot_open_one_line_with_the_oldest_date() {
     List<LateItem> actions =
         Stream.of(3, 9)
@@ -142,8 +172,7 @@ class PaperLayoutTest {
             file);
     try (PDDocument pdf = Loader.loadPDF(file.toByteArray())) {
       String text = new PDFTextStripper().getText(pdf);
-      assertThat(text)
-          .containsSubsequence("200 reviews are overdue.", "AL-200", "Decide Police 31 Mar 2027");
+      assertThat(text).containsSubsequence("200 reviews are overdue.", "AL-200", "31 Mar 2027");
       assertThat(text.lines().filter(line -> line.contains("First due")))
           .hasSize(pdf.getNumberOfPages());
     }
