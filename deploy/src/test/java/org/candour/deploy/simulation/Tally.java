@@ -19,6 +19,8 @@ import org.candour.domain.time.ReportPeriod;
 /**
  * The simulation's own count of what it did. It must never read a summary, a projection or {@code
  * Figures}, because it is what they are checked against.
+ *
+ * <p>It takes only the entries, the steps' states and their due dates from a case.
  */
 final class Tally {
   private record ActionKey(String reference, String action) {}

@@ -41,6 +41,19 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Edits a review through the editor's forms, choosing from all that they offer, and plays it after
  * each edit. No step is accepted before one that is drawn above it, every deadline can be missed,
  * every outcome can be chosen, and every review can end. {@link RandomCases} checks each act.
+ *
+ * <p>It also fails if:
+ *
+ * <ul>
+ * <li>a type of step is offered, but cannot be saved as its form opens
+ * <li>an edit changes the order or the branch of another step
+ * <li>an outcome cannot be chosen, or a decision that goes back stays closed or loses its deadline
+ * <li>a review ends without the work that it decided on, unless the checker names that gap
+ * <li>a version of a document is approved, or published, before every sign-off has agreed it
+ * </ul>
+ *
+ * <p>The whole suite tries every type of step at every **+** of the blank review and of short pathways. In a long pathway, each seed
+ * tries one type at each place.
  */
 @Tag("sampled")
 class EditorInvariantTest {
