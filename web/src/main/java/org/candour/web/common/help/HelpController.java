@@ -7,6 +7,7 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -18,6 +19,9 @@ import org.candour.web.common.PublicPage;
 @RequestScoped
 @PublicPage
 public class HelpController extends AbstractController {
+  /** Keeps the released URLs of guides that are now part of another. */
+  private static final Map<String, String> MERGED =
+      Map.of("scrutineer", "/help/scrutiny", "word-returns", "/help/returns#returns-in-word");
 
   @GET
   public Response index() {
@@ -27,6 +31,10 @@ public class HelpController extends AbstractController {
   @GET
   @Path("{guide}")
   public Response topic(@PathParam("guide") String topic) {
+    String merged = MERGED.get(topic);
+    if (merged != null) {
+      return PageResponses.redirectTo(merged);
+    }
     HelpPage help = HelpPage.of(topic).orElseThrow(NotFoundException::new);
     return PageResponses.show("help/help.vm", Page.plain(help.title()), help);
   }
