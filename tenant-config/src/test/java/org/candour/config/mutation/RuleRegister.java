@@ -9,6 +9,11 @@ import java.util.List;
 /**
  * The register of every rule in the partnerships' source documents, read from {@code
  * register/rules.csv}. Rule coverage is measured against it.
+ *
+ * <p>The topics are A bodies, B chairs, C quorum and voting, D meetings, E review types and
+ * criteria, F referral, G stages, H timelines, I decisions, J disagreement, K notifications, L
+ * returns, M documents and confidentiality, N action plans, O learning, P publication, Q scrutiny,
+ * R finance, S family and practitioners, T audits and U the framework itself.
  */
 public final class RuleRegister {
   private RuleRegister() {}

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.mutation.RuleRegister;
 import org.candour.config.register.RuleEvidence.State;
@@ -12,30 +11,6 @@ import org.candour.domain.tenancy.PartnershipId;
 
 /** Writes {@code docs/coverage.md} from the register of rules and their evidence. */
 final class CoveragePage {
-  /** The names of topics A to U. */
-  private static final List<String> TOPICS =
-      List.of(
-          "Bodies and membership",
-          "Chairs and rotation",
-          "Quorum and voting",
-          "Meeting frequency and publicity",
-          "Review types and threshold criteria",
-          "Referral and screening",
-          "Process stages",
-          "Timelines",
-          "Decisions and endorsement",
-          "Disagreement and escalation",
-          "Notifications",
-          "Information requests and returns",
-          "Documents, packs and confidentiality",
-          "Action plans and reporting lines",
-          "Learning and training",
-          "Publication and sharing",
-          "Scrutiny duties",
-          "Finance and commissioning",
-          "Family and practitioner involvement",
-          "Audits",
-          "Framework governance and background");
 
   private static final String STATES = "Enforced | Recorded | Guidance | Background | Remains";
 
@@ -43,9 +18,8 @@ final class CoveragePage {
       """
       # Coverage of the source documents
 
-      The four bundled frameworks are based on their partnerships' own documents. This page sorts the rules in those
-      documents by what Candour does with them. [`rules.csv`](../src/test/resources/register/rules.csv) says what each rule asks:
-      number 07 in Kent's topic H is `KE-H-07`.
+      The four bundled frameworks are based on their partnerships' own documents. This page counts the rules in those
+      documents by what Candour does with them. [`rules.csv`](../src/test/resources/register/rules.csv) says what each rule asks.
 
       - **Enforced:** Candour refuses or flags a breach, or calculates what the rule asks.
       - **Recorded:** Candour asks for what the rule wants, or takes it from the record, and keeps it. It cannot tell whether
@@ -54,7 +28,7 @@ final class CoveragePage {
       - **Background:** the rule only informs, so there is nothing to do.
       - **Remains:** Candour does not do all that the rule asks. Each is listed with the reason.
 
-      [`evidence.csv`](../src/test/resources/register/evidence.csv) names the tests of each enforced or recorded rule, and the steps
+      [`evidence.csv`](../src/test/resources/register/evidence.csv) gives each rule's state. It names the tests of each enforced or recorded rule, and the steps
       that show each piece of guidance. The build checks that they exist, and [proves each enforced rule](changing.md#proving-that-a-rule-is-enforced):
       when the rule is loosened, a verdict, date, status or reader in its named test must change. One loosening is enough, so
       a rule with several clauses may have only one proved. Whether the tests do justice to the rule is a judgement, and the
@@ -82,50 +56,13 @@ final class CoveragePage {
     page.append("| Partnership | Rules | " + STATES + " |\n|---|--:|--:|--:|--:|--:|--:|\n");
     partnerships.forEach(id -> count(name(id), rule -> rule.partnership().equals(id)));
     count("**All**", rule -> true);
-    partnerships.forEach(this::section);
+    page.append("\n| Rule that remains | What it asks | Why it remains |\n|---|---|---|\n");
+    evidence.stream().filter(line -> line.state() == State.REMAINS).forEach(this::remaining);
     return page.toString();
   }
 
-  private void section(String partnership) {
-    Predicate<RuleRegister.Row> own = rule -> rule.partnership().equals(partnership);
-    page.append("\n## ").append(name(partnership)).append("\n\n");
-    page.append("| Topic | " + STATES + " |\n|---|---|---|---|---|---|\n");
-    for (int i = 0; i < TOPICS.size(); i++) {
-      String letter = Character.toString('A' + i);
-      list(letter + ". " + TOPICS.get(i), own.and(rule -> rule.topic().equals(letter)));
-    }
-    List<RuleEvidence> remaining =
-        lines(own).stream().filter(line -> line.state() == State.REMAINS).toList();
-    if (!remaining.isEmpty()) {
-      page.append("\n| Rule that remains | What it asks | Why it remains |\n|---|---|---|\n");
-      remaining.forEach(
-          line ->
-              page.append(
-                  "| "
-                      + line.rule()
-                      + " | "
-                      + rule(line).message()
-                      + " | "
-                      + line.detail()
-                      + " |\n"));
-    }
-  }
-
-  private void list(String topic, Predicate<RuleRegister.Row> included) {
-    List<RuleEvidence> lines = lines(included);
-    if (lines.isEmpty()) {
-      return;
-    }
-    page.append("| " + topic + " |");
-    for (State state : State.values()) {
-      String numbers =
-          lines.stream()
-              .filter(line -> line.state() == state)
-              .map(line -> line.rule().substring(line.rule().lastIndexOf('-') + 1))
-              .collect(Collectors.joining(" "));
-      page.append(" " + numbers + " |");
-    }
-    page.append('\n');
+  private void remaining(RuleEvidence line) {
+    page.append("| " + line.rule() + " | " + rule(line).message() + " | " + line.detail() + " |\n");
   }
 
   private void count(String label, Predicate<RuleRegister.Row> included) {
