@@ -52,22 +52,30 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The checks across scenarios store any scenario that has not been played, so each test can run
  * alone. They come last because they then have least to do and most to check.
  *
- * <p>It reads pages, API responses, files, packs, minutes, letters, spreadsheets and exports. It unpacks ZIP, Office and PDF files, and
- * decodes Base64. As a visitor, it follows every link on the public page and reads the feed. It also checks these rules:
+ * <p>It reads pages, API responses, files, packs, minutes, letters, spreadsheets and exports. It
+ * unpacks ZIP, Office and PDF files, and decodes Base64. As a visitor, it follows every link on the
+ * public page and reads the feed. It also checks these rules:
  *
  * <ul>
- * <li>A search for hidden text gets the same response as a search for a word that is stored nowhere. This includes text inside files.
- * <li>Page titles, emails and the log contain no canary. The exceptions are a meeting's venue and joining link in an email.
- * <li>A protection hides. In MK Together's scenario, every text that a full reader types in the case repeats one sentence and one address.
- *   The sentence is then restricted and the address marked unsafe. No one else may find either, and no export may have them.
- * <li>Whatever else the business unit reads in a case's journal is also in its export and in a subject access bundle, which has the files too.
- * <li>Every route about cases answers at least one role. Otherwise a route could pass by refusing everyone.
+ *   <li>A search for hidden text gets the same response as a search for a word that is stored
+ *       nowhere. This includes text inside files.
+ *   <li>Page titles, emails and the log contain no canary. The exceptions are a meeting's venue and
+ *       joining link in an email.
+ *   <li>A protection hides. In MK Together's scenario, every text that a full reader types in the
+ *       case repeats one sentence and one address. The sentence is then restricted and the address
+ *       marked unsafe. No one else may find either, and no export may have them.
+ *   <li>Whatever else the business unit reads in a case's journal is also in its export and in a
+ *       subject access bundle, which has the files too.
+ *   <li>Every route about cases answers at least one role. Otherwise a route could pass by refusing
+ *       everyone.
  * </ul>
  *
- * <p>There is a scenario for each of the four demo partnerships, and for a partnership that was opened from the template. Others have
- * appointed reviewers, several schools in one agency, or a published review. A sandbox adds blind steps, manager approval and extensions.
+ * <p>There is a scenario for each of the four demo partnerships, and for a partnership that was
+ * opened from the template. Others have appointed reviewers, several schools in one agency, or a
+ * published review. A sandbox adds blind steps, manager approval and extensions.
  *
- * <p>The whole suite also checks that the listed routes answer, that every canary is stored and that every role is played.
+ * <p>The whole suite also checks that the listed routes answer, that every canary is stored and
+ * that every role is played.
  */
 @Tag("sampled")
 @Tag("canary")

@@ -42,15 +42,18 @@ import org.junit.jupiter.api.TestInstance;
  * the controller classes, so new ones are crawled automatically, and one that cannot be filled
  * fails the test.
  *
- * <p>A wrongly filled URL would be refused, and so would look isolated. The test therefore also requests each route with the partnership's
- * own records, and fails if the route answers no one. {@code deploy/test} skips that check for a write that names no record.
+ * <p>A wrongly filled URL would be refused, and so would look isolated. The test therefore also
+ * requests each route with the partnership's own records, and fails if the route answers no one.
+ * {@code deploy/test} skips that check for a write that names no record.
  *
- * <p>{@code deploy/test} asks for MK Together's records, as Dudley's business unit and as a visitor. {@code deploy/test whole} crawls the other way, with
- * more roles. It also puts foreign values in requests to the user's own partnership, which is Dudley for routes that MK Together has no use
- * for. 
+ * <p>{@code deploy/test} asks for MK Together's records, as Dudley's business unit and as a
+ * visitor. {@code deploy/test whole} crawls the other way, with more roles. It also puts foreign
+ * values in requests to the user's own partnership, which is Dudley for routes that MK Together has
+ * no use for.
  *
- * <p>{@code deploy/test} starts one demo. The page and API tests use it first, then the canary test, and last this crawl, which changes its policies
- * and people. That demo sends its email and webhooks to servers that the tests start on loopback.
+ * <p>{@code deploy/test} starts one demo. The page and API tests use it first, then the canary
+ * test, and last this crawl, which changes its policies and people. That demo sends its email and
+ * webhooks to servers that the tests start on loopback.
  */
 @Tag("sampled")
 @Tag("isolation")

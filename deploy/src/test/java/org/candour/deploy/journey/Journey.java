@@ -17,14 +17,16 @@ import org.candour.deploy.simulation.SimulatedPartnership.Urgency;
  * Plays a story in several cases side by side, so that each meeting has them all on its agenda. The
  * people of the first try the optional controls. The last is tidy, and its effort is counted.
  *
- * <p>Its people are the simulation's, in a new partnership. The test tells them only whose turn it is. They start at
- * Home, an emailed link or the public form, answer questions by their labels, and press the green button. 
+ * <p>Its people are the simulation's, in a new partnership. The test tells them only whose turn it
+ * is. They start at Home, an emailed link or the public form, answer questions by their labels, and
+ * press the green button.
  *
- * <p>The test does three things behind the pages. It signs people in, sends waiting emails at once, and brings a booked meeting forward.
- * When only later tasks are left, the whole suite starts its demo again with the clock moved on.
+ * <p>The test does three things behind the pages. It signs people in, sends waiting emails at once,
+ * and brings a booked meeting forward. When only later tasks are left, the whole suite starts its
+ * demo again with the clock moved on.
  *
- * <p>Two journeys play reviews that {@code BuiltPolicy} makes from blank, with the builder's forms. One is deferred and has its draft sent back.
- * The other starts another type of review.
+ * <p>Two journeys play reviews that {@code BuiltPolicy} makes from blank, with the builder's forms.
+ * One is deferred and has its draft sent back. The other starts another type of review.
  */
 final class Journey {
   private final Setting setting;

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.Test;
  * Runs the release archive in production mode with the servers that an operator would use, and no
  * stand-in. Their output is in {@code target/it/real-parts}.
  *
- * <p>It runs as an unprivileged user, with nginx, Keycloak, Exim, SeaweedFS and clamd as ordinary processes on loopback. The test takes a case from referral to decision, ends a person's sessions, reads the security log and runs {@code check}. It then restores an encrypted backup into an empty database and bucket, and compares the case and its files.
+ * <p>It runs as an unprivileged user, with nginx, Keycloak, Exim, SeaweedFS and clamd as ordinary
+ * processes on loopback. The test takes a case from referral to decision, ends a person's sessions,
+ * reads the security log and runs {@code check}. It then restores an encrypted backup into an empty
+ * database and bucket, and compares the case and its files.
  */
 @Tag("alone")
 @Tag("long")

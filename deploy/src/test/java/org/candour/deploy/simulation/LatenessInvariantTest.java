@@ -17,18 +17,22 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Lets time pass in a partnership that neglects its work, and tries each way of hiding that.
+/**
+ * Lets time pass in a partnership that neglects its work, and tries each way of hiding that.
  *
- * <p>The test opens reviews, agrees actions and imports a plan in January, and then leaves them undone. Once they are late, it postpones, reassigns,
- * extends and delays them. The clock crosses 31 March and runs on for a year. Then events strike the cases.
+ * <p>The test opens reviews, agrees actions and imports a plan in January, and then leaves them
+ * undone. Once they are late, it postpones, reassigns, extends and delays them. The clock crosses
+ * 31 March and runs on for a year. Then events strike the cases.
  *
- * <p>{@code Neglect} keeps its own tally of late work, from the first due dates alone. Each time the clock stops, the test checks that:
+ * <p>{@code Neglect} keeps its own tally of late work, from the first due dates alone. Each time
+ * the clock stops, the test checks that:
  *
  * <ul>
- * <li>the list of late work, the lists of cases and actions, and each case agree with the tally;
- * <li>every overdue task and action is listed under its own owner, and so is undated work after 3 months;
- * <li>Home and the board paper agree with the list of late work;
- * <li>no first due date has become later.
+ *   <li>the list of late work, the lists of cases and actions, and each case agree with the tally;
+ *   <li>every overdue task and action is listed under its own owner, and so is undated work after 3
+ *       months;
+ *   <li>Home and the board paper agree with the list of late work;
+ *   <li>no first due date has become later.
  * </ul>
  *
  * <p>Recurring tasks are not in the tally, but one that is missed must stay listed.

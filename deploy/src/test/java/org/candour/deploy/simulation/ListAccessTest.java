@@ -40,15 +40,18 @@ import org.junit.jupiter.api.TestFactory;
  * history. {@code platform-core/docs/lists.md} says how to repeat a failure.
  *
  * <ol>
- * <li>It plays two cases with the simulation.
- * <li>Between the acts, it changes who may see what. It declares and lifts conflicts, makes declarations, restricts a return, and ends an
- *    appointment and a grant of access. It also corrects and erases values, and lets deadlines and midnight pass.
- * <li>After each step, it groups people by what the journals say that they should see. It picks a random person from each group whose view has
- *    changed. It adds three other groups after a disturbance, and one after any other step.
- * <li>It compares that person's Home, Overview and lists with the journals.
+ *   <li>It plays two cases with the simulation.
+ *   <li>Between the acts, it changes who may see what. It declares and lifts conflicts, makes
+ *       declarations, restricts a return, and ends an appointment and a grant of access. It also
+ *       corrects and erases values, and lets deadlines and midnight pass.
+ *   <li>After each step, it groups people by what the journals say that they should see. It picks a
+ *       random person from each group whose view has changed. It adds three other groups after a
+ *       disturbance, and one after any other step.
+ *   <li>It compares that person's Home, Overview and lists with the journals.
  * </ol>
  *
- * <p>A third of the writes imitate the previous release, by leaving out the columns and tables that it does not know.
+ * <p>A third of the writes imitate the previous release, by leaving out the columns and tables that
+ * it does not know.
  */
 @Tag("lists")
 @Tag("sampled")

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.Test;
  * Takes something away from a {@link ProtectedCase}, and compares each reader's every view and
  * document.
  *
- * <p>The short suite removes the source of each protection, and the whole suite every item in turn. No member of the family may get the restricted answer or the unsafe address in their redacted copy.
+ * <p>The short suite removes the source of each protection, and the whole suite every item in turn.
+ * No member of the family may get the restricted answer or the unsafe address in their redacted
+ * copy.
  */
 @Tag("simulation")
 @Tag("invariant")

@@ -37,11 +37,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends one {@link RoutedReferral} by each route, and compares with a signed-in referral. An uncle
  * has a conflict of interest in the half-sister's case, and a neighbour in that of the namesakes.
  *
- * <p>A public referral can wait, be declined, open a case, be led by another area or join an existing case. It can join with none of its
- * people, with its relatives or with its subjects. The test compares each route with a signed-in referral. For an accepted referral,
- * the pack, the export and the redacted copy must agree too. The test then opens a second review, whose pack must have the referral.
+ * <p>A public referral can wait, be declined, open a case, be led by another area or join an
+ * existing case. It can join with none of its people, with its relatives or with its subjects. The
+ * test compares each route with a signed-in referral. For an accepted referral, the pack, the
+ * export and the redacted copy must agree too. The test then opens a second review, whose pack must
+ * have the referral.
  *
- * <p>By every route the uncle must read nothing, and the neighbour must keep his access. The short suite tries four routes under one policy.
+ * <p>By every route the uncle must read nothing, and the neighbour must keep his access. The short
+ * suite tries four routes under one policy.
  */
 @Tag("simulation")
 @Tag("invariant")

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Plays cases in every bundled policy. {@code platform-core/docs/test-harnesses.md} describes the properties.
+/**
+ * Plays cases in every bundled policy. {@code platform-core/docs/test-harnesses.md} describes the
+ * properties.
  *
- * <p>Things go wrong along the way. Returns never come, and events strike: a due date passes, an entry is corrected,
- * an owner leaves or a subject dies. A {@code long} test also plays a review of each type that was
- * added while under way.
+ * <p>Things go wrong along the way. Returns never come, and events strike: a due date passes, an
+ * entry is corrected, an owner leaves or a subject dies. A {@code long} test also plays a review of
+ * each type that was added while under way.
  */
 @Tag("simulation")
 @Tag("sampled")

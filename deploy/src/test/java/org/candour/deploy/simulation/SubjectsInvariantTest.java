@@ -34,31 +34,41 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Brings the same people and events to a case in different orders, and compares its papers.
+/**
+ * Brings the same people and events to a case in different orders, and compares its papers.
  *
- * <p>In {@code UnfoldingCase}, the police refer a girl called Ines. Five things then happen in any order: her school refers her, a rapid review
- * opens, her brother is harmed, she dies, and the panel decides. A random event follows each one. The school also names a sister, who
- * is merged with someone in the case, added as a relative, added as a subject or left out.
+ * <p>In {@code UnfoldingCase}, the police refer a girl called Ines. Five things then happen in any
+ * order: her school refers her, a rapid review opens, her brother is harmed, she dies, and the
+ * panel decides. A random event follows each one. The school also names a sister, who is merged
+ * with someone in the case, added as a relative, added as a subject or left out.
  *
- * <p>The case is played until its report is sent. Every order must describe the same people in the report, and each of these must be true:
- *
- * <ul>
- * <li>Each review's pack has every referral's account, for the business manager. The rapid review's pack has them for whoever recorded the decision.
- * <li>The report credits each referrer.
- * <li>Each harmed child and each death has a notice. The report gives its date and, if there are several notices, the child's name.
- * <li>Neither the report nor a pack's cover says that Ines is safe, unless it adds that this was before her death.
- * <li>The case keeps every name and detail that the school gave.
- * </ul>
- *
- * <p>The whole suite also enters three residents and a pair of twins with each person first, and makes the residents subjects after the
- * referral. It compares everything that the business manager can read when the family must be told. Two kinds of difference are allowed:
+ * <p>The case is played until its report is sent. Every order must describe the same people in the
+ * report, and each of these must be true:
  *
  * <ul>
- * <li>The views of the case and its family may differ, because released API fields describe the first subject.
- * <li>The history, the export, the redacted copy and a pack's papers may differ, because they reproduce the entries as they were made.
+ *   <li>Each review's pack has every referral's account, for the business manager. The rapid
+ *       review's pack has them for whoever recorded the decision.
+ *   <li>The report credits each referrer.
+ *   <li>Each harmed child and each death has a notice. The report gives its date and, if there are
+ *       several notices, the child's name.
+ *   <li>Neither the report nor a pack's cover says that Ines is safe, unless it adds that this was
+ *       before her death.
+ *   <li>The case keeps every name and detail that the school gave.
  * </ul>
  *
- * <p>The short suite tries two orders of arrival in one policy. The whole suite shares all 60 between two policies.
+ * <p>The whole suite also enters three residents and a pair of twins with each person first, and
+ * makes the residents subjects after the referral. It compares everything that the business manager
+ * can read when the family must be told. Two kinds of difference are allowed:
+ *
+ * <ul>
+ *   <li>The views of the case and its family may differ, because released API fields describe the
+ *       first subject.
+ *   <li>The history, the export, the redacted copy and a pack's papers may differ, because they
+ *       reproduce the entries as they were made.
+ * </ul>
+ *
+ * <p>The short suite tries two orders of arrival in one policy. The whole suite shares all 60
+ * between two policies.
  */
 @Tag("simulation")
 @Tag("invariant")

@@ -20,14 +20,16 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 
-/** Two reporting years in one partnership, with the figures checked as they pass.
+/**
+ * Two reporting years in one partnership, with the figures checked as they pass.
  *
- * <p>It plays the four frameworks and the full template, with imports, corrections,
- * withdrawals, erasures, a delay and a move to a new policy version. It checks {@code Figures} every month, and also tallies themes, money,
- * courses and median days. 
+ * <p>It plays the four frameworks and the full template, with imports, corrections, withdrawals,
+ * erasures, a delay and a move to a new policy version. It checks {@code Figures} every month, and
+ * also tallies themes, money, courses and median days.
  *
- * <p>Three times in the run, it reads Home, Overview, Compare, the reports, papers, spreadsheets and API responses. It reads them as the
- * manager, a scrutineer, a chair, a member, and a colleague with a conflict in every case.
+ * <p>Three times in the run, it reads Home, Overview, Compare, the reports, papers, spreadsheets
+ * and API responses. It reads them as the manager, a scrutineer, a chair, a member, and a colleague
+ * with a conflict in every case.
  */
 final class TwoYears {
   private static final int MONTHS = 24;

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.TestFactory;
  * <p>One thing may differ. If an owner has several undated duties and nothing else ranks them,
  * their list offers the one that the policy gives first.
  *
- * <p>Only the whole suite opens a second review or moves a case. The reason for a request for access must never count as a name.
+ * <p>Only the whole suite opens a second review or moves a case. The reason for a request for
+ * access must never count as a name.
  */
 @Tag("simulation")
 @Tag("invariant")

@@ -45,15 +45,16 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>It also fails if:
  *
  * <ul>
- * <li>a type of step is offered, but cannot be saved as its form opens
- * <li>an edit changes the order or the branch of another step
- * <li>an outcome cannot be chosen, or a decision that goes back stays closed or loses its deadline
- * <li>a review ends without the work that it decided on, unless the checker names that gap
- * <li>a version of a document is approved, or published, before every sign-off has agreed it
+ *   <li>a type of step is offered, but cannot be saved as its form opens
+ *   <li>an edit changes the order or the branch of another step
+ *   <li>an outcome cannot be chosen, or a decision that goes back stays closed or loses its
+ *       deadline
+ *   <li>a review ends without the work that it decided on, unless the checker names that gap
+ *   <li>a version of a document is approved, or published, before every sign-off has agreed it
  * </ul>
  *
- * <p>The whole suite tries every type of step at every **+** of the blank review and of short pathways. In a long pathway, each seed
- * tries one type at each place.
+ * <p>The whole suite tries every type of step at every place in the blank review and of short
+ * pathways. In a long pathway, each seed tries one type at each place.
  */
 @Tag("sampled")
 class EditorInvariantTest {

@@ -28,14 +28,17 @@ import org.junit.jupiter.params.provider.ValueSource;
  * differs.
  *
  * <ol>
- * <li>The test takes the formatting properties of Word and Excel from the schemas in Apache POI.
- * <li>It applies them to about 2,000 samples: directly, through styles, and in random pairs.
- * <li>LibreOffice saves the samples as {@code .doc}, {@code .odt}, {@code .rtf}, {@code .xls} and {@code .ods}, and prints all seven formats to PDF.
- * <li>Each page is drawn with and without its text. A word counts as visible if it changes enough pixels.
+ *   <li>The test takes the formatting properties of Word and Excel from the schemas in Apache POI.
+ *   <li>It applies them to about 2,000 samples: directly, through styles, and in random pairs.
+ *   <li>LibreOffice saves the samples as {@code .doc}, {@code .odt}, {@code .rtf}, {@code .xls} and
+ *       {@code .ods}, and prints all seven formats to PDF.
+ *   <li>Each page is drawn with and without its text. A word counts as visible if it changes enough
+ *       pixels.
  * </ol>
  *
- * <p>Remarks are useful only if they are rare. {@code OrdinaryFilesTest} fills in ordinary return forms and lists, with bullets, links, a logo
- * and dark headings. None may get a remark in any format.
+ * <p>Remarks are useful only if they are rare. {@code OrdinaryFilesTest} fills in ordinary return
+ * forms and lists, with bullets, links, a logo and dark headings. None may get a remark in any
+ * format.
  */
 @Tag("long")
 @Tag("installed")
