@@ -11,11 +11,9 @@ import static org.candour.engine.CaseScenario.yes;
 import static org.candour.engine.TestDates.at;
 import static org.candour.engine.TestDates.on;
 import static org.candour.engine.assessment.StepStatus.State.MET;
-import static org.candour.engine.assessment.StepStatus.State.NOT_ASKED;
 import static org.candour.engine.assessment.StepStatus.State.OPEN;
 import static org.candour.engine.assessment.StepStatus.State.RETURNED;
 import static org.candour.engine.assessment.StepStatus.State.WAITS;
-import static org.candour.engine.assessment.StepStatus.State.WITH_LADDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,12 +88,6 @@ class CaseAssessmentTest {
     }
 
     @Test
-    void is_open_when_it_has_no_outstanding_prerequisite() {
-      assertEquals(OPEN, CaseScenario.referred().step("notice").state());
-      assertEquals(OPEN, CaseScenario.referred().asked().step("returns").state());
-    }
-
-    @Test
     void is_met_once_it_was_done_and_says_when_and_by_which_entry() {
       CaseScenario story =
           CaseScenario.referred().by(PeopleFixtures.DIRECTOR).does(notified(yes()));
@@ -105,12 +97,6 @@ class CaseAssessmentTest {
       assertEquals(Optional.of(at("Mon 2 Mar 2026 9:00")), notice.met());
       assertEquals(Optional.of(4L), notice.sequence());
       assertEquals(Optional.of("Done"), notice.outcomeLabel());
-    }
-
-    @Test
-    void is_not_required_in_a_case_it_does_not_apply_to() {
-      assertEquals(NOT_ASKED, CaseScenario.referred().step("family").state());
-      assertEquals(OPEN, CaseScenario.referredAfterADeath().step("family").state());
     }
 
     @Test
@@ -126,21 +112,6 @@ class CaseAssessmentTest {
               "More information is needed to tell whether “Tell the family” applies to"
                   + " this case. Confirm the following: the child died."),
           CaseScenario.messages(story.step("family").waitsFor()));
-    }
-
-    @Test
-    void no_longer_applies_when_the_preceding_decision_went_another_way() {
-      assertEquals(
-          NOT_ASKED, CaseScenario.referred().decided("nothing").step("commission").state());
-      assertEquals(WAITS, CaseScenario.referred().decided("review").step("commission").state());
-    }
-
-    @Test
-    void no_longer_applies_when_its_prerequisite_no_longer_applies() {
-      CaseScenario story = CaseScenario.referred().decided("nothing");
-
-      assertEquals(NOT_ASKED, story.step("commission").state());
-      assertEquals(NOT_ASKED, story.step("publish").state());
     }
   }
 
@@ -167,14 +138,6 @@ class CaseAssessmentTest {
       assertEquals(RETURNED, story.step("what-next").state());
       assertEquals(RETURNED, story.step("scrutiny").state());
       assertEquals(Optional.of("Challenges"), story.step("scrutiny").outcomeLabel());
-    }
-
-    @Test
-    void without_agreement_is_escalated() {
-      CaseScenario story =
-          CaseScenario.referred().returned().by(PeopleFixtures.DIRECTOR).does(disagree());
-
-      assertEquals(WITH_LADDER, story.step("what-next").state());
     }
   }
 

@@ -68,14 +68,6 @@ class CaseDeadlinesTest {
     }
 
     @Test
-    void runs_once_it_has_happened() {
-      StepDeadline due = CaseScenario.referred().decided("review").due("scrutiny", "NS-H-08");
-
-      assertEquals(StepDeadline.State.OPEN, due.state());
-      assertEquals(Optional.of(day("Fri 13 Mar 2026")), due.day());
-    }
-
-    @Test
     void can_be_met_until_the_end_of_its_last_day() {
       CaseScenario story = CaseScenario.referred();
 

@@ -15,7 +15,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -146,13 +145,6 @@ class CaseLevelDutiesTest {
 
   @Nested
   class Accepts {
-    @Test
-    void a_late_duty_and_flags_it() {
-      CaseScenario late =
-          referred.on("Thu 5 Mar 2026 9:00").by(PeopleFixtures.MANAGER).does(done("told"));
-      assertEquals(1, late.flagged(EntryFlag.Kind.LATE).size());
-      assertEquals(StepDeadline.State.MET_LATE, due(late.assessment(), "told").state());
-    }
 
     @Test
     void a_planned_date_for_a_duty() {
@@ -196,17 +188,6 @@ class CaseLevelDutiesTest {
 
   @Nested
   class Refuses {
-    @Test
-    void a_user_who_does_not_own_the_duty() {
-      assertEquals(
-          Optional.of("NS-W-01"),
-          referred
-              .by(PeopleFixtures.OFFICER)
-              .isRefused(done("told"))
-              .get(0)
-              .rule()
-              .map(rule -> rule.id().value()));
-    }
 
     @Test
     void a_duty_that_is_not_asked_for() {

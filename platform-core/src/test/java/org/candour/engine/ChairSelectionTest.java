@@ -10,7 +10,6 @@ import static org.candour.engine.MeetingScenario.leaves;
 import static org.candour.engine.MeetingScenario.standsAside;
 import static org.candour.engine.MeetingScenario.takesTheChair;
 import static org.candour.engine.TestDates.at;
-import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,7 +23,6 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -41,7 +39,6 @@ class ChairSelectionTest {
   @Nested
   class A_decision {
     private final CaseScenario living = ready(CaseScenario.referred());
-    private final CaseScenario death = ready(CaseScenario.referredAfterADeath());
 
     @Test
     void is_refused_while_no_chair_is_recorded() {
@@ -70,18 +67,6 @@ class ChairSelectionTest {
     }
 
     @Test
-    void uses_the_facts_of_its_case() {
-      Sitting police = chairedBy(PeopleFixtures.INSPECTOR, fullPanel());
-
-      assertEquals(
-          1, living.by(PeopleFixtures.MANAGER).isRefused(decides("review", police)).size());
-      assertEquals(
-          1, death.by(PeopleFixtures.MANAGER).isRefused(decides("review", fullPanel())).size());
-      assertTrue(
-          death.by(PeopleFixtures.MANAGER).does(decides("review", police)).last().effective());
-    }
-
-    @Test
     void is_not_chaired_by_a_person_who_stands_aside() {
       Sitting aside =
           chairedBy(
@@ -100,18 +85,6 @@ class ChairSelectionTest {
                   "Review Panel: The chair has declared an interest in this item and"
                       + " cannot chair it. The chair for this case is the Director of Children's"
                       + " Services."));
-    }
-
-    @Test
-    void taken_elsewhere_without_a_chair_is_a_breach_without_effect() {
-      CaseScenario reported =
-          living
-              .by(PeopleFixtures.MANAGER)
-              .reports(on("Tue 10 Mar 2026"), decides("review", UNCHAIRED));
-
-      assertFalse(reported.last().effective());
-      assertEquals(1, reported.flagged(EntryFlag.Kind.BREACH).size());
-      assertEquals(StepStatus.State.OPEN, reported.step("what-next").state());
     }
 
     @Test

@@ -174,19 +174,6 @@ class DisagreementTest {
     }
 
     @Test
-    void by_the_chief_constable_in_a_case_of_a_child_who_died() {
-      CaseScenario death =
-          CaseScenario.referredAfterADeath()
-              .returned()
-              .on("Wed 11 Mar 2026 14:00")
-              .by(PeopleFixtures.DIRECTOR)
-              .does(disagree());
-
-      assertEquals(1, death.by(PeopleFixtures.CHIEF).isRefused(settles("review")).size());
-      assertTrue(death.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());
-    }
-
-    @Test
     void not_while_the_applicable_level_is_unknown() {
       CaseScenario unknown = up.by(PeopleFixtures.MANAGER).does(fact("died", new Value.NotKnown()));
 

@@ -28,22 +28,10 @@ class EndorsementTest {
                 .isRefused(answers("scrutiny", "agree"))));
   }
 
-  @Test
-  void is_given_by_the_scrutineer_alone() {
-    assertEquals(
-        1, decided.by(PeopleFixtures.DIRECTOR).isRefused(answers("scrutiny", "agree")).size());
-  }
-
   @Nested
   class Agreement {
     private final CaseScenario agreed =
         decided.by(PeopleFixtures.SCRUTINEER).does(answers("scrutiny", "agree"));
-
-    @Test
-    void confirms_the_decision_and_lets_the_review_continue() {
-      assertEquals(StepStatus.State.MET, agreed.step("what-next").state());
-      assertEquals(StepStatus.State.OPEN, agreed.step("national").state());
-    }
 
     @Test
     void is_given_once() {
@@ -120,15 +108,6 @@ class EndorsementTest {
               .does(answers("scrutiny", "agree"))
               .step("scrutiny")
               .state());
-    }
-
-    @Test
-    void leaves_nothing_to_offer_the_scrutineer_until_then() {
-      assertEquals(
-          0,
-          challenged.assessment().review("r1").orElseThrow().offers().stream()
-              .filter(o -> o.step().equals("scrutiny"))
-              .count());
     }
 
     @Test

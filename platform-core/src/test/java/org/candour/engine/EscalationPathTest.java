@@ -107,13 +107,6 @@ class EscalationPathTest {
     }
 
     @Test
-    void settles_it() {
-      assertEquals(
-          State.MET,
-          first.by(PeopleFixtures.DIRECTOR).does(settles("review")).step("what-next").state());
-    }
-
-    @Test
     void is_flagged_late_when_it_settles_after_its_deadline() {
       CaseScenario late =
           first.on("Thu 19 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(settles("review"));

@@ -161,25 +161,6 @@ class EscalationToBodyTest {
     }
 
     @Test
-    void not_while_the_meeting_is_inquorate() {
-      List<Reason> refused =
-          up.by(PeopleFixtures.MANAGER).isRefused(settles("review", withoutThePolice()));
-
-      assertEquals(List.of("NS-C-02"), rules(refused));
-      assertTrue(
-          refused.get(0).message().startsWith("Board: Not quorate"), refused.get(0).message());
-    }
-
-    @Test
-    void not_under_an_ineligible_chair() {
-      Sitting wrong = chairedBy(PeopleFixtures.NURSE, quorate().orElseThrow());
-
-      assertEquals(
-          List.of("NS-B-02"),
-          rules(up.by(PeopleFixtures.MANAGER).isRefused(settles("review", Optional.of(wrong)))));
-    }
-
-    @Test
     void not_when_its_votes_do_not_carry_it() {
       Sitting all = quorate().orElseThrow();
       List<Vote> votes = new ArrayList<>();

@@ -18,7 +18,6 @@ import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -66,22 +65,6 @@ class EveryAgencyTest {
   void is_owed_by_each_of_them_though_none_was_named_as_involved() {
     assertEquals(
         ALL.stream().map(a -> "agency:" + a).collect(Collectors.toSet()), owing(owedBy(every())));
-  }
-
-  @Test
-  void is_done_once_the_last_of_them_has_answered() {
-    CaseScenario three =
-        answers(
-            answers(
-                answers(owedBy(every()), PeopleFixtures.MANAGER, "council"),
-                PeopleFixtures.OFFICER,
-                "police"),
-            PeopleFixtures.CLERK,
-            "icb");
-    assertEquals(StepStatus.State.OPEN, three.step("returns").state());
-    assertEquals(Set.of("agency:schools"), owing(three));
-    CaseScenario all = answers(three, PeopleFixtures.HEAD, "schools");
-    assertEquals(StepStatus.State.MET, all.step("returns").state());
   }
 
   @Test

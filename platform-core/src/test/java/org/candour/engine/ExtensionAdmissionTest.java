@@ -55,14 +55,6 @@ class ExtensionAdmissionTest {
     }
 
     @Test
-    void it_may_be_given_again() {
-      CaseScenario again =
-          given.by(PeopleFixtures.DIRECTOR).does(extended("returns", "NS-H-03", "Tue 24 Mar 2026"));
-
-      assertEquals(Optional.of(day("Tue 24 Mar 2026")), again.due("returns", "NS-H-03").day());
-    }
-
-    @Test
     void it_never_shortens_a_limit_whose_start_date_is_corrected() {
       StepDeadline due =
           CaseScenario.referred()

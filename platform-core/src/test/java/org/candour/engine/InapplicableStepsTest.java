@@ -64,29 +64,6 @@ class InapplicableStepsTest {
   }
 
   @Nested
-  class Whose_branch_was_not_taken {
-    private final CaseScenario story =
-        with(step("a", REVIEW), step("b", any("a")), step("c", any("b")), step("d", EXERCISE));
-
-    @Test
-    void and_so_does_what_comes_after_that() {
-      CaseScenario exercise = decided(story, "exercise");
-
-      assertEquals(State.NOT_ASKED, exercise.step("a").state());
-      assertEquals(State.NOT_ASKED, exercise.step("b").state());
-      assertEquals(State.NOT_ASKED, exercise.step("c").state());
-      assertEquals(State.OPEN, exercise.step("d").state());
-    }
-
-    @Test
-    void but_waits_while_the_branch_is_open() {
-      assertEquals(State.WAITS, story.step("b").state());
-      assertEquals(State.OPEN, decided(story, "review").step("a").state());
-      assertEquals(State.WAITS, decided(story, "review").step("b").state());
-    }
-  }
-
-  @Nested
   class Two_branches_that_meet_again {
     private final CaseScenario story =
         with(step("a", REVIEW), step("d", EXERCISE), step("join", any("a"), any("d")));

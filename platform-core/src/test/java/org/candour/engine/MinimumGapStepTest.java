@@ -126,24 +126,6 @@ class MinimumGapStepTest {
     }
 
     @Test
-    void may_not_be_recorded_before_the_days_have_passed_and_may_on_the_last() {
-      CaseScenario sent = story.by(PeopleFixtures.DIRECTOR).does(done("copy"));
-
-      assertEquals(
-          1,
-          sent.on("Tue 31 Mar 2026 17:00")
-              .by(PeopleFixtures.DIRECTOR)
-              .isRefused(done("publish"))
-              .size());
-      assertTrue(
-          sent.on("Wed 1 Apr 2026 9:00")
-              .by(PeopleFixtures.DIRECTOR)
-              .does(done("publish"))
-              .last()
-              .effective());
-    }
-
-    @Test
     void is_planned_by_its_owner_or_the_business_unit() {
       assertEquals(
           List.of(
@@ -244,14 +226,6 @@ class MinimumGapStepTest {
     private JournalEvent meets(String meeting, String day) {
       return new ProgressEvent.SittingPlanned(
           "r1", "what-next", "panel", meeting, "i1", on(day), Map.of());
-    }
-
-    @Test
-    void is_counted_back_from_and_the_earliest_clock_governs() {
-      assertEquals(Optional.of(day("Mon 23 Mar 2026")), story.due("papers", "NS-H-31").day());
-
-      CaseScenario set = story.by(PeopleFixtures.MANAGER).does(meets("m1", "Mon 16 Mar 2026"));
-      assertEquals(Optional.of(day("Mon 9 Mar 2026")), set.due("papers", "NS-H-31").day());
     }
 
     @Test

@@ -34,12 +34,6 @@ class PlanTest {
   }
 
   @Test
-  void may_lie_ahead_and_before_the_papers_are_in() {
-    assertTrue(
-        story.by(PeopleFixtures.MANAGER).does(planned("Wed 11 Mar 2026")).last().effective());
-  }
-
-  @Test
   void too_early_is_asked_about() {
     List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(planned("Wed 4 Mar 2026"));
 

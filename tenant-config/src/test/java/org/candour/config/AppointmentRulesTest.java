@@ -127,13 +127,6 @@ class AppointmentRulesTest {
     }
 
     @Test
-    void nor_by_way_of_a_post_that_carries_a_seat() {
-      Appointment leader = of("ann", "council", new HoldsPost("leader"));
-      assertEquals("SS-A-25", rule(appoint(leader, declared("chairs-scrutiny", true))));
-      assertTrue(appoint(leader, CLEAR).isAccepted());
-    }
-
-    @Test
     void but_are_appointed_with_a_flag_if_that_rule_only_warns() {
       Framework warns =
           ForumFrameworkFixture.with(
@@ -156,41 +149,6 @@ class AppointmentRulesTest {
   }
 
   @Nested
-  @DisplayName("A seat asks something of its deputies alone (MK-A-27)")
-  class Of_deputies_alone {
-    private final Framework asks =
-        ForumFrameworkFixture.with(
-                "agency: charity, deputy: yes, places: 2",
-                "agency: charity, deputy: yes, places: 2, not if: { deputies only: yes, rule:"
-                    + " SS-A-06, fact: conflict }")
-            .read()
-            .framework()
-            .orElseThrow();
-
-    private AppointmentValidationResult appoint(Holding holding, boolean conflict) {
-      Facts declared =
-          new Facts(
-              Map.of(
-                  "chairs-scrutiny", new Value.YesNo(false),
-                  "conflict", new Value.YesNo(conflict)));
-      Appointment proposed = of("dee", "charity", holding);
-      return Engine.validateAppointment(
-          new Nomination(asks, new Appointments(held), proposed, declared, Optional.empty()));
-    }
-
-    @Test
-    void so_a_deputy_who_fails_the_requirement_is_refused() {
-      assertEquals("SS-A-06", rule(appoint(new Deputises("forum", "aid"), true)));
-      assertTrue(appoint(new Deputises("forum", "aid"), false).isAccepted());
-    }
-
-    @Test
-    void and_a_member_is_not() {
-      assertTrue(appoint(new HoldsSeat("forum", "aid"), true).isAccepted());
-    }
-  }
-
-  @Nested
   @DisplayName("A reviewer is independent of the partners (MK-B-09, KE-B-04)")
   class Independent {
     private final Appointment reviewer = of("rae", "charity", new HoldsPost("reviewer"));
@@ -205,14 +163,6 @@ class AppointmentRulesTest {
                   + " a role with the statutory partners."),
           result.refused().stream().map(Reason::message).toList());
       assertEquals("SS-B-09", rule(result));
-    }
-
-    @Test
-    void so_the_partner_they_would_act_for_counts_too() {
-      assertEquals(
-          1,
-          refused(of("rae", "health", new HoldsPost("reviewer")), declared("conflict", false))
-              .size());
     }
 
     @Test

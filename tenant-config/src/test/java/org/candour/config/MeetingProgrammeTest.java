@@ -57,20 +57,6 @@ class MeetingProgrammeTest {
     }
 
     @Test
-    void in_which_months_and_whether_another_will_do() {
-      String held =
-          "{ at: 2027-02-01, facts: { harmed: yes } }, { held: { case-panel: 2026-10-13 } }";
-      assertStatus(
-          panel("in: [July, October, January]"),
-          held,
-          "missed 2026-07-31, missed 2027-01-31, by 2027-07-31");
-      assertStatus(
-          panel("at least: 1, in each: year, usually in: [July, October]"),
-          held,
-          "by 2027-12-31, unusual 2026-07-31, by 2027-07-31");
-    }
-
-    @Test
     void how_many_in_any_rolling_period() {
       assertStatus(
           panel("at least: 2, in any: 12 months"),

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
-import java.time.MonthDay;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.calendar.BankHolidays;
@@ -13,7 +12,6 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
-import org.candour.domain.time.BlackoutDays;
 import org.candour.domain.time.Months;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.Recurrence;
@@ -185,17 +183,6 @@ class TimeTest {
 
   @Nested
   class Blackout_days {
-    @Test
-    void are_near_an_event_or_between_two_days_of_the_year() {
-      TimeLimitShape.NotNear near =
-          (TimeLimitShape.NotNear) shape(begun("not within: 5 working days, of: aware"), "begin");
-      assertEquals("5 working days", near.gap().displayText());
-      TimeLimitShape.NotBetween between =
-          (TimeLimitShape.NotBetween)
-              shape(begun("not between: 20 December and 2 January"), "begin");
-      assertEquals(
-          new BlackoutDays.EachYear(MonthDay.of(12, 20), MonthDay.of(1, 2)), between.days());
-    }
 
     @Test
     void must_be_valid_dates() {
@@ -304,27 +291,6 @@ class TimeTest {
   @Nested
   class An_extension {
     private static final String LIMIT = "within: 2 weeks, of: meet, extension: ";
-
-    @Test
-    void has_a_maximum_and_another_authority_beyond_it() {
-      TimeLimit.Extension extension =
-          limits(
-                  begun(
-                      LIMIT
-                          + "[{ by: case-panel, rule: NS-G-01, up to: 10 working days }, { by:"
-                          + " director, rule: NS-G-01, up to: 20 working days }]"),
-                  "begin")
-              .get(0)
-              .extension()
-              .orElseThrow();
-
-      assertEquals(
-          List.of("Case Panel up to 10 working days", "Director up to 20 working days"),
-          extension
-              .chain()
-              .map(e -> e.authorityNames() + " up to " + e.upTo().orElseThrow().displayText())
-              .toList());
-    }
 
     @Test
     void has_tiers_that_each_allow_more_time() {

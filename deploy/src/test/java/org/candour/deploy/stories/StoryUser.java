@@ -139,11 +139,6 @@ final class StoryUser {
     fields.forEach(this::answers);
   }
 
-  void ticks(String field, String value) {
-    page.locator("input[name='" + field + "'][value='" + value + "']")
-        .check(new Locator.CheckOptions().setForce(true));
-  }
-
   void day(String field, LocalDate day) {
     visitor.date(field, day);
   }

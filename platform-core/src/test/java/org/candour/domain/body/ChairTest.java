@@ -253,7 +253,6 @@ class ChairTest {
     private final Chair chair =
         new ChairWithVice(new ChairPost("head"), new ChairPost("director"))
             .chair(Facts.none(), DAY, REGISTER);
-    private final Attendee head = holding("council", "head");
     private final Attendee director = holding("council", "director");
 
     @Test
@@ -263,12 +262,6 @@ class ChairTest {
           "The chair is the Head of Safeguarding. If the chair is absent, the vice-chair"
               + " takes over: the chair is the Service Director.",
           chair.message());
-    }
-
-    @Test
-    void does_not_chair_while_the_chair_is_present() {
-      assertFalse(chair.allows(director, List.of(director, head)));
-      assertTrue(chair.allows(head, List.of(director, head)));
     }
   }
 

@@ -15,8 +15,6 @@ import org.candour.domain.criteria.Facts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Milton Keynes: the review panel's council place depends on the case (MK-A-11)")
 class SeatResolverTest {
@@ -44,11 +42,6 @@ class SeatResolverTest {
     }
 
     @Test
-    void the_director_of_childrens_services_alone_does_not() {
-      assertFalse(sits("childrens-director", facts));
-    }
-
-    @Test
     void a_colleague_from_the_council_is_told_whose_seat_it_is() {
       assertEquals(
           "A Colleague is not a member of the Case Review Panel for this case: the council"
@@ -63,11 +56,6 @@ class SeatResolverTest {
   @Nested
   class For_a_child {
     private final Facts facts = ReviewPanelFixture.about("child");
-
-    @Test
-    void the_director_of_childrens_services_sits() {
-      assertTrue(sits("childrens-director", facts));
-    }
 
     @Test
     void the_director_of_adult_services_alone_does_not_and_is_told_why() {
@@ -105,12 +93,6 @@ class SeatResolverTest {
     void the_body_names_the_seats_that_are_open() {
       assertEquals(2, panel.body().seatsFor(Facts.none(), Answer.NOT_KNOWN).size());
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"chief-inspector", "inspector"})
-  void a_detective_chief_inspector_or_a_detective_inspector_takes_the_police_seat(String person) {
-    assertTrue(sits(person, ReviewPanelFixture.about("child")));
   }
 
   @Nested

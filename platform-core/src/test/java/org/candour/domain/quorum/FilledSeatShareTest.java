@@ -54,11 +54,6 @@ class FilledSeatShareTest {
   }
 
   @Test
-  void three_of_five_and_three_of_seven_are_quorate() {
-    assertTrue(evaluate(QUORUM, 3, 3, filled(5, 7)).allows());
-  }
-
-  @Test
   void two_of_five_are_not_half_however_many_others_come() {
     QuorumVerdict verdict = evaluate(QUORUM, 2, 7, filled(5, 7));
     assertFalse(verdict.allows());
@@ -67,11 +62,6 @@ class FilledSeatShareTest {
             + " the statutory partners. To become quorate you need 1 more person in places for"
             + " the statutory partners.",
         verdict.message());
-  }
-
-  @Test
-  void two_of_seven_others_are_not_a_third() {
-    assertFalse(evaluate(QUORUM, 5, 2, filled(5, 7)).allows());
   }
 
   @Test

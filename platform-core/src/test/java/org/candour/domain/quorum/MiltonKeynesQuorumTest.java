@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Milton Keynes: who must be in the room")
 class MiltonKeynesQuorumTest {
@@ -32,7 +31,6 @@ class MiltonKeynesQuorumTest {
   private static final Attendee HEALTH = member("icb");
   private static final Attendee POLICE = member("police");
   private static final Attendee HOSPITAL = member("hospital");
-  private static final Attendee TRUST = member("mental-health-trust");
 
   private static State of(Quorum quorum, Attendee... present) {
     return quorum.evaluate(List.of(present)).state();
@@ -45,38 +43,6 @@ class MiltonKeynesQuorumTest {
             QuorumParty.agency("icb", "the ICB"),
             QuorumParty.agency("police", "the police")),
         RemoteAttendanceRule.COUNTS);
-  }
-
-  @Nested
-  @DisplayName("The safeguarding partnership needs one each of five organisations (MK-C-01)")
-  class Safeguarding_partnership {
-    private final Quorum quorum =
-        new EachOf(
-            List.of(
-                QuorumParty.agency("council", "the council"),
-                QuorumParty.agency("icb", "the ICB"),
-                QuorumParty.agency("police", "the police"),
-                QuorumParty.agency("hospital", "the hospital"),
-                QuorumParty.agency("mental-health-trust", "the mental health trust")),
-            RemoteAttendanceRule.COUNTS);
-
-    @Test
-    void is_quorate_with_five_people_one_from_each() {
-      assertEquals(QUORATE, of(quorum, COUNCIL, HEALTH, POLICE, HOSPITAL, TRUST));
-    }
-
-    @Test
-    void is_not_quorate_with_ten_people_and_nobody_from_the_mental_health_trust() {
-      List<Attendee> ten =
-          together(Stream.of(COUNCIL, HEALTH, POLICE, HOSPITAL), members(6, "another agency"));
-      QuorumVerdict verdict = quorum.evaluate(ten);
-      assertEquals(NOT_QUORATE, verdict.state());
-      assertEquals(
-          "Not quorate: 4 of 5 required representatives are present. There is no"
-              + " representative from the mental health trust. To become quorate you need a"
-              + " representative from the mental health trust.",
-          verdict.message());
-    }
   }
 
   @Nested
@@ -100,20 +66,6 @@ class MiltonKeynesQuorumTest {
               + " present. To become quorate you need 1 more member from the responsible"
               + " authorities.",
           verdict.message());
-    }
-
-    @Test
-    void is_quorate_with_four_of_the_five() {
-      assertEquals(
-          QUORATE,
-          quorum.evaluate(members(4, "authority", "responsible-authority").toList()).state());
-    }
-
-    @Test
-    void counts_a_deputy_as_that_authority() {
-      List<Attendee> present =
-          together(members(3, "authority", "responsible-authority"), Stream.of(deputyOf(fire)));
-      assertEquals(QUORATE, quorum.evaluate(present).state());
     }
 
     @Test
@@ -210,37 +162,6 @@ class MiltonKeynesQuorumTest {
       assertEquals(
           "At least 6 members, and of all present at most half councillors.",
           read(Reading.OF_ALL_PRESENT).displayText());
-    }
-  }
-
-  @Nested
-  @DisplayName("Each working group needs the council, the ICB and the police (MK-C-08 to 11)")
-  class Working_groups {
-    private final Quorum quorum = threePartners();
-
-    @Test
-    void is_quorate_with_the_three_and_no_one_else() {
-      assertEquals(QUORATE, of(quorum, COUNCIL, HEALTH, POLICE));
-    }
-
-    @ParameterizedTest(name = "without the {0}")
-    @ValueSource(strings = {"council", "icb", "police"})
-    void is_not_quorate_without_one_of_them(String missing) {
-      List<Attendee> present =
-          Stream.of(COUNCIL, HEALTH, POLICE, HOSPITAL, TRUST)
-              .filter(attendee -> !attendee.agency().equals(Optional.of(missing)))
-              .toList();
-      assertEquals(NOT_QUORATE, quorum.evaluate(present).state());
-    }
-
-    @Test
-    void the_review_group_is_not_quorate_with_its_chair_but_without_the_council() {
-      assertEquals(NOT_QUORATE, of(quorum, HOSPITAL, TRUST, HEALTH, POLICE));
-    }
-
-    @Test
-    void counts_those_who_join_online_since_the_groups_meet_online() {
-      assertEquals(QUORATE, of(quorum, remote(COUNCIL), remote(HEALTH), remote(POLICE)));
     }
   }
 

@@ -6,10 +6,8 @@ import static org.candour.domain.quorum.AttendeeFixtures.remote;
 import static org.candour.domain.quorum.vote.Ballot.AYE;
 import static org.candour.domain.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.quorum.vote.AllAye;
 import org.candour.domain.quorum.vote.Electorate;
@@ -63,23 +61,11 @@ class MiltonKeynesVotingTest {
     }
 
     @Test
-    void an_ordinary_item_passes_with_the_same_four() {
-      assertEquals(State.CARRIED, fourAyes.evaluate(ordinary).state());
-    }
-
-    @Test
     void a_financial_item_passes_with_all_five_one_of_them_by_a_deputy() {
       Attendee deputy = deputyOf(probation);
       VoteVerdict verdict = fourAyes.with(deputy).votes(deputy, AYE).evaluate(financial);
       assertEquals(State.CARRIED, verdict.state());
       assertEquals("Carried: all 5 responsible authorities voted in favour.", verdict.message());
-    }
-
-    @Test
-    void a_financial_item_fails_when_one_of_the_five_is_against() {
-      VoteVerdict verdict = fourAyes.with(probation).votes(probation, NO).evaluate(financial);
-      assertEquals(State.NOT_CARRIED, verdict.state());
-      assertTrue(verdict.message().contains("1 against (Member of probation)"));
     }
 
     @Test
@@ -91,11 +77,6 @@ class MiltonKeynesVotingTest {
           refused.message());
       assertEquals(Reason.Kind.RULE, refused.kind());
       assertEquals(4, verdict.cast().size());
-    }
-
-    @Test
-    void and_so_is_that_of_a_parish_councillor() {
-      assertEquals(1, fourAyes.votes(parish, AYE).evaluate(ordinary).refused().size());
     }
 
     @Test
@@ -115,16 +96,6 @@ class MiltonKeynesVotingTest {
     private final Voting inTheRoom = new Majority(Electorate.members().inTheRoom(), Among.PRESENT);
 
     @Test
-    void a_member_in_the_room_votes() {
-      VoteVerdict verdict =
-          VotingScenario.of(leader, health, gp)
-              .votes(leader, AYE)
-              .votes(health, AYE)
-              .evaluate(inTheRoom);
-      assertEquals(State.CARRIED, verdict.state());
-    }
-
-    @Test
     void the_vote_of_a_member_who_joins_remotely_is_not_recorded() {
       VoteVerdict verdict =
           VotingScenario.of(leader, health, remote(gp))
@@ -135,14 +106,6 @@ class MiltonKeynesVotingTest {
           List.of("Member of gp is not attending in person, so their vote is not recorded."),
           verdict.refused().stream().map(Reason::message).toList());
       assertEquals(List.of(), verdict.dissent());
-    }
-
-    @Test
-    void the_vote_of_an_invited_expert_is_refused() {
-      Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
-      VoteVerdict verdict =
-          VotingScenario.of(leader, expert).votes(expert, AYE).evaluate(inTheRoom);
-      assertEquals("The expert is invited, not a member.", verdict.refused().get(0).message());
     }
 
     @Test

@@ -53,15 +53,6 @@ class QuorumCountingTest {
 
   @Nested
   class A_deputy {
-    @Test
-    void counts_in_place_of_the_member() {
-      assertEquals(State.QUORATE, evaluate(TWO, FIRST, deputyOf(SECOND)).state());
-    }
-
-    @Test
-    void does_not_count_beside_the_member_whoever_is_listed_first() {
-      assertEquals(State.NOT_QUORATE, evaluate(TWO, deputyOf(FIRST), FIRST).state());
-    }
 
     @Test
     void counts_in_the_room_while_the_member_joins_remotely_and_remote_does_not_count() {

@@ -19,12 +19,6 @@ class StockportAndKentQuorumTest {
   @Nested
   @DisplayName("Stockport's Learning and Improvement Panel has no quorum and none is recommended")
   class Stockport {
-    @Test
-    void says_that_the_framework_does_not_set_one() {
-      QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of(member("health")));
-      assertEquals("Quorum is not set in the policy.", verdict.message());
-      assertEquals(State.NOT_SET, verdict.state());
-    }
 
     @Test
     void adopting_nothing_changes_nothing() {

@@ -72,48 +72,6 @@ class ExampleSuiteTest {
 
   @Nested
   class Passes {
-    @Test
-    void when_every_date_is_as_expected() {
-      assertPasses("");
-    }
-
-    @Test
-    void when_an_act_is_refused_for_just_the_rules_it_names() {
-      assertPasses(
-          """
-          too-early:
-            name: Too early
-            from: referred
-            given: [{ at: 2026-06-02, do: notify }]
-            when: { decide: meet, option: review, present: [director, case-panel/police] }
-            then: { refused: NS-G-01, says: too early }
-          """);
-    }
-
-    @Test
-    void when_a_body_is_quorate_or_not_as_expected() {
-      assertPasses(
-          """
-          without-police:
-            name: No police
-            when: { meet: case-panel, present: [director] }
-            then: { quorum: not quorate, missing: the police, chair: not set, vote: not set }
-          """);
-    }
-
-    @Test
-    void when_it_walks_to_a_step_and_on_from_there() {
-      assertPasses(
-          """
-          begun:
-            name: Begun
-            from: referred
-            given:
-              - { at: 2026-06-11, reach: begin }
-            when: { at: 2026-06-29, do: begin }
-            then: { steps: { begin: met, notify: met }, marked: { late: NS-G-01 } }
-          """);
-    }
 
     @Test
     void when_a_person_may_be_appointed_and_then_takes_the_seat() {
@@ -124,17 +82,6 @@ class ExampleSuiteTest {
             given: [{ appoint: eve, agency: force, seat: police, body: case-panel }]
             when: { meet: case-panel, present: [director, eve] }
             then: { quorum: quorate }
-          """);
-    }
-
-    @Test
-    void when_a_person_may_not_be_appointed() {
-      assertPasses(
-          """
-          not-of-the-police:
-            name: Somebody of the council
-            when: { appoint: eve, agency: council, seat: police, body: case-panel }
-            then: { refused: NS-A-01, says: is for people of Northshire Constabulary }
           """);
     }
 

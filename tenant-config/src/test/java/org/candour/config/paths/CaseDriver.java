@@ -55,7 +55,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.meetings.BodyFile;
@@ -376,13 +375,6 @@ final class CaseDriver {
         .findFirst()
         .map(LocalDate::toString)
         .orElse("no date");
-  }
-
-  StepDeadline dueOf(String rule) {
-    return review().due().stream()
-        .filter(d -> d.rule().id().value().equals(rule))
-        .findFirst()
-        .orElseThrow();
   }
 
   Facts facts() {

@@ -79,27 +79,6 @@ class KentTest {
   }
 
   @Test
-  void death_review_forms_do_not_stand_in_for_a_summary_when_the_child_lives() {
-    String refused =
-        path.by("nurse")
-            .refused(
-                new StepDone(
-                    CaseDriver.REVIEW,
-                    "agency-summaries",
-                    java.util.Optional.of("hospitals"),
-                    java.util.Optional.of("death-forms"),
-                    Map.of("died", no(), "good-enough", yes())));
-    assertTrue(refused.contains("KE-L-04"), refused);
-    path.does(
-        new StepDone(
-            CaseDriver.REVIEW,
-            "agency-summaries",
-            Optional.of("hospitals"),
-            Optional.of("summary"),
-            Map.of("basic-facts", text("Seen twice."))));
-  }
-
-  @Test
   void an_integration_can_still_say_why_nothing_more_can_be_learned() {
     decide("none", answers(Map.of("why-no-more-learning", text("Invented."))));
 

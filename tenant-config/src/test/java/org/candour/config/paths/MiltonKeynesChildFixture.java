@@ -5,18 +5,9 @@ import static org.candour.config.paths.CaseDriver.day;
 import static org.candour.config.paths.CaseDriver.text;
 import static org.candour.config.paths.CaseDriver.yes;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.candour.config.BundledFrameworks;
-import org.candour.config.FrameworkReader;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -24,7 +15,6 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -119,52 +109,6 @@ final class MiltonKeynesChildFixture {
         .does(path.done("referral-form"))
         .does(path.done("begin"))
         .does(path.agencies(agencies));
-  }
-
-  /**
-   * Builds the same case with as many agencies as needed, each returning a chronology of the
-   * maximum size that a form allows.
-   *
-   * @param rows the total number of chronology rows
-   */
-  static CaseDriver withChronology(int entries, int rows) {
-    List<String> agencies =
-        IntStream.range(0, rows / Field.DEFAULT_MAX_ROWS).mapToObj(i -> "agency-" + i).toList();
-    CaseDriver path =
-        begun(referred(CaseDriver.of(chronicled(agencies))), agencies.toArray(String[]::new));
-    for (String agency : agencies) {
-      path.later(Duration.ofMinutes(5)).worksFor(agency, agency).by(agency);
-      path.does(path.returns("agency-information", agency, CHRONOLOGY));
-    }
-    path.by("mk-together-team");
-    path.on("2026-03-17").does(decision(path));
-    for (int turn = 0; path.journal().size() < entries; turn++) {
-      path.later(Duration.ofHours(1));
-      turn(path, turn);
-    }
-    return path;
-  }
-
-  private static final Map<String, Value> CHRONOLOGY =
-      Map.of("chronology", new Value.Rows(Collections.nCopies(Field.DEFAULT_MAX_ROWS, event())));
-
-  private static Map<String, Value> event() {
-    return Map.of("day", day("2025-11-03"), "event", text("Invented contact with the family."));
-  }
-
-  /** Returns the bundled framework with these extra agencies. */
-  private static Framework chronicled(List<String> agencies) {
-    String named =
-        agencies.stream()
-            .map(agency -> "  " + agency + ": { name: " + agency + " }\n")
-            .collect(Collectors.joining());
-    String text =
-        new String(BundledFrameworks.text(new PartnershipId("mk-together")), StandardCharsets.UTF_8)
-            .replaceFirst("\nagencies:\n", "\nagencies:\n" + named);
-    return new FrameworkReader()
-        .read(text.getBytes(StandardCharsets.UTF_8))
-        .framework()
-        .orElseThrow();
   }
 
   private static void turn(CaseDriver path, int turn) {

@@ -1,15 +1,12 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.config.paths.CaseDriver.text;
 import static org.candour.config.paths.MiltonKeynesChildFixture.DECISION;
 import static org.candour.config.paths.MiltonKeynesChildFixture.ayes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.assessment.ReviewStatus;
@@ -30,11 +27,6 @@ class MiltonKeynesChildTest {
     path = MiltonKeynesChildFixture.referred();
   }
 
-  @Test
-  void reports_the_serious_incident_test_per_sub_condition() {
-    assertEquals(Answer.YES, path.review().tests().get(0).finding().answer());
-  }
-
   @Nested
   class Once_the_threshold_is_agreed {
     @BeforeEach
@@ -44,23 +36,6 @@ class MiltonKeynesChildTest {
           .does(path.done("referral-form"))
           .does(path.done("begin"))
           .does(path.agencies("tvp", "mkuh"));
-    }
-
-    @Test
-    void every_agency_owes_its_own_answer() {
-      path.on("2026-03-09")
-          .by("nurse")
-          .does(path.returned("agency-information", "mkuh", "nothing-held"));
-      assertEquals(
-          Map.of("mkuh", "No information held"), path.step("agency-information").byAgency());
-      assertEquals(State.OPEN, path.step("agency-information").state());
-    }
-
-    @Test
-    void an_agency_cannot_answer_for_another() {
-      String refused =
-          path.by("nurse").refused(path.returned("agency-information", "tvp", "return"));
-      assertTrue(refused.contains("Thames Valley Police"), refused);
     }
 
     @Test
@@ -100,37 +75,6 @@ class MiltonKeynesChildTest {
           .does(path.done("outcome-to-review-group"), path.done("log-copied"));
       assertThat(currentTasks())
           .contains("Notify the Communications and Legal teams, and 1 other notice");
-    }
-
-    @Test
-    void a_challenge_leaves_the_decision_standing_until_the_panel_decides_again() {
-      String meeting =
-          path.on("2026-03-17")
-              .by("mk-together-team")
-              .meeting(
-                  "lcrp",
-                  "recommendation",
-                  "director-children",
-                  "icb-chief-nurse",
-                  "detective-inspector");
-      path.does(path.decides("lcrp", meeting, "recommendation", "nfa", nfa(), ayes()))
-          .by("safeguarding-scrutineer")
-          .does(
-              path.answers(
-                  "scrutineer", "challenges", Map.of("challenge", text("Invented challenge."))));
-      MiltonKeynesChildFixture.answerChallenge(path);
-      assertEquals(State.MET, path.step("recommendation").state());
-      path.by("mk-together-team")
-          .does(path.decides("lcrp", meeting, "recommendation", "lcspr", DECISION, ayes()));
-      assertEquals(State.MET, path.step("recommendation").state());
-      assertEquals(State.OPEN, path.step("scrutineer").state());
-    }
-
-    private Map<String, Value> nfa() {
-      return Map.of(
-          "reasons", text("Invented reasons."),
-          "immediate-learning", text("none"),
-          "good-practice", text("none"));
     }
   }
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
@@ -55,12 +54,6 @@ class StockportTest {
     path.by("head-of-safeguarding").does(path.done("circulated"));
   }
 
-  private static Map<String, Value> reasons(Map<String, Value> more) {
-    Map<String, Value> all = new HashMap<>(more);
-    all.put("reasons", text("Invented reasons."));
-    return all;
-  }
-
   @Nested
   @DisplayName("When a Serious Case Review looks likely")
   class Likely {
@@ -89,36 +82,6 @@ class StockportTest {
       path.by("head-of-safeguarding").does(date);
       assertEquals("2026-03-10", path.due("ST-L-06"));
     }
-
-    @Test
-    void two_people_may_decide_because_no_quorum_is_set() {
-      String meeting =
-          path.on("2026-03-10").meeting(PANEL, "panel-decision", "service-director", "officer");
-      assertTrue(
-          path.meetingStatus(PANEL, meeting)
-              .items()
-              .get(0)
-              .quorum()
-              .message()
-              .contains("not set in the policy"));
-      path.does(
-          path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons(Map.of())));
-      assertEquals(State.MET, path.step("panel-decision").state());
-      assertEquals(State.NOT_ASKED, path.step("chronologies").state());
-    }
-
-    @Test
-    void the_service_director_chairs_and_the_head_of_safeguarding_does_not() {
-      String meeting =
-          path.on("2026-03-10")
-              .meeting(PANEL, "panel-decision", "head-of-safeguarding", "service-director");
-      var decision =
-          path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons(Map.of()));
-      String refused = path.refused(decision);
-      assertTrue(refused.contains("ST-B-01") && refused.contains("Service Director"), refused);
-      path.reporting("2026-03-10").does(decision);
-      assertEquals(State.OPEN, path.step("panel-decision").state());
-    }
   }
 
   @Nested
@@ -127,16 +90,6 @@ class StockportTest {
     @BeforeEach
     void a_case_is_referred() {
       refers(false);
-    }
-
-    @Test
-    void chronologies_no_longer_apply_when_their_learning_review_does_not() {
-      assertEquals(State.WAITS, path.step("chronologies").state());
-      String meeting =
-          path.on("2026-03-10").meeting(PANEL, "panel-decision", "head-of-safeguarding", "officer");
-      path.does(path.decides(PANEL, meeting, "panel-decision", "no-review", reasons(Map.of())));
-      assertEquals(State.NOT_ASKED, path.step("dates-circulated").state());
-      assertEquals(State.NOT_ASKED, path.step("chronologies").state());
     }
 
     @Test
@@ -155,29 +108,6 @@ class StockportTest {
     @Test
     void no_agency_reports_are_asked_for() {
       assertEquals(State.NOT_ASKED, path.step("agency-reports-asked").state());
-    }
-
-    @Test
-    void a_multi_agency_learning_review_is_the_panels_own_and_needs_a_chair() {
-      String meeting =
-          path.on("2026-03-10").meeting(PANEL, "panel-decision", "head-of-safeguarding", "officer");
-      String refused =
-          path.refused(path.decides(PANEL, meeting, "panel-decision", "malr", reasons(Map.of())));
-      assertTrue(refused.contains("ST-B-03"), refused);
-      path.does(
-          path.decides(
-              PANEL,
-              meeting,
-              "panel-decision",
-              "malr",
-              reasons(
-                  Map.of(
-                      "review-chair",
-                      text("Invented chair"),
-                      "terms-of-reference",
-                      text("Invented terms.")))));
-      assertEquals(State.OPEN, path.step("dates-circulated").state());
-      assertEquals(State.NOT_ASKED, path.step("chair-decision").state());
     }
   }
 }

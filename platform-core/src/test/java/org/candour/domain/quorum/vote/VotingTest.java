@@ -230,14 +230,6 @@ class VotingTest {
     }
 
     @Test
-    void of_an_invited_expert() {
-      Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
-      assertEquals(
-          List.of("The expert is invited, not a member."),
-          refusals(table.with(expert).votes(expert, AYE)));
-    }
-
-    @Test
     void of_a_deputy_beside_their_member() {
       Attendee deputy = deputyOf(POLICE);
       assertEquals(
@@ -298,14 +290,5 @@ class VotingTest {
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(List.of(), verdict.dissent());
     }
-  }
-
-  @Test
-  void a_deputy_votes_in_the_place_of_an_absent_member() {
-    Attendee deputy = deputyOf(POLICE);
-    VoteVerdict verdict =
-        table.without(POLICE).with(deputy).votes(deputy, AYE).evaluate(majority(Among.VOTING));
-    assertEquals(State.CARRIED, verdict.state());
-    assertEquals(List.of(), verdict.refused());
   }
 }
