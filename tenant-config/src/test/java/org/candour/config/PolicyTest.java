@@ -76,11 +76,4 @@ class PolicyTest {
         .flatMap(s -> s.limits().stream())
         .toList();
   }
-
-  private static TimeLimit limit(Framework framework, String rule) {
-    return limits(framework).stream()
-        .filter(l -> l.rule().id().value().equals(rule))
-        .findFirst()
-        .orElseThrow();
-  }
 }

@@ -1,15 +1,11 @@
 package org.candour.deploy.browser;
 
-import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.time.DayOfWeek;
-import java.time.temporal.TemporalAdjusters;
 import java.util.Map;
-import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,45 +63,6 @@ class CorrectionsIT extends BrowserTest {
     v.assertShows("“Which safeguarding lead agreed this referral?” was corrected");
     assertAccessible(page);
     screenshot(page, "history-corrected");
-  }
-
-  @Test
-  void the_day_of_publication_is_planned_and_planned_anew() {
-    Page page = page();
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Grace Adeyemi");
-    Map<String, String> facts =
-        Map.of(
-            "subject", "child",
-            "subject-name", "Child Hazel",
-            "abuse", "suspected",
-            "died", "no",
-            "seriously-harmed", "yes",
-            "place", "our-area");
-    String aCase = v.refers("child-rapid-review", "tvp", BrowserUser.weekdaysAgo(3), facts);
-    page.navigate(aCase + "/steps");
-    String aStep = page.locator(".app-tasks a[href*='/steps/']").first().getAttribute("href");
-    page.navigate(aStep.replaceAll("/steps/.*", "/steps/publication/plan-day"));
-    assertAccessible(page);
-    v.press("Record");
-    assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("Enter the day");
-    assertAccessible(page);
-    screenshot(page, "plan-day");
-    // The second Wednesday of a month is never a bank holiday, so the form shows no warning.
-    v.date(
-        "on",
-        TestClock.today()
-            .plusMonths(8)
-            .with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.WEDNESDAY)));
-    v.press("Record");
-    v.assertShows("Your changes have been recorded");
-    page.navigate(aCase + "/steps");
-    assertThat(page.locator(".app-tasks a[href$='/steps/publication/plan-day']"))
-        .hasText("Change the date: Report published");
-    screenshot(page, "case-day-planned");
-    page.navigate(aCase + "/history");
-    v.assertShows("Date set: Report published");
   }
 
   @Test

@@ -176,6 +176,15 @@ class KentReportTest {
   }
 
   @Test
+  void cannot_be_sent_from_the_editor_while_copied_text_is_unchecked() {
+    ReportEditorPage editor = ReportEditorPage.of(report, report.unchecked().sections().get(0));
+
+    assertThat(fixture.render(report.caseView().caller(), "reports/editor.vm", editor))
+        .contains("To check", "Correct anything that is no longer true", "Cannot start yet")
+        .doesNotContain("Send for sign-off");
+  }
+
+  @Test
   void is_recorded_as_sent_with_only_a_date() {
     Step step = report.review().type().step(SENT).orElseThrow();
 

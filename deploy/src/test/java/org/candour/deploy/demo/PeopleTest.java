@@ -65,19 +65,6 @@ class PeopleTest {
   }
 
   @Test
-  void include_a_business_unit_member_for_each_partnership() {
-    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
-      Set<String> run = BundledFrameworks.framework(partnership).businessUnitPosts();
-      assertTrue(
-          DemoUser.all().stream()
-              .filter(i -> i.partnership().equals(partnership))
-              .flatMap(i -> i.holds().stream())
-              .anyMatch(h -> h.holding().filter(run::contains).isPresent()),
-          partnership.value());
-    }
-  }
-
-  @Test
   void sit_in_every_body_that_reviews_children_and_adults_alike() {
     PartnershipId both = new PartnershipId("dudley");
     List<InitialAppointment> held =

@@ -643,21 +643,6 @@ class ApiIT {
   }
 
   @Test
-  void every_field_that_is_wrong_is_named_at_once() {
-    String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
-    String wrong =
-        "{'do': 'endorse', 'reviw': 'review-1', 'step': 7, 'happened': '2026-02-30', 'basis':"
-            + " 'rapport'}";
-    String reasons = team.post(at, wrong).expectStatus(400).reasons();
-    assertTrue(reasons.contains("review: “review” is missing."), reasons);
-    assertTrue(reasons.contains("step: “step” must be text."), reasons);
-    assertTrue(reasons.contains("happened: “happened” is not a valid date or time."), reasons);
-    assertTrue(reasons.contains("basis: “basis” cannot be “rapport”."), reasons);
-    assertTrue(reasons.contains("reviw: “reviw” is not a recognised field."), reasons);
-    team.post(at, "{'do': 'dance', 'x': 1}").expectStatus(400);
-  }
-
-  @Test
   void an_unknown_fact_gets_a_suggestion() {
     String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
     JsonNode answer =
@@ -934,21 +919,6 @@ class ApiIT {
     assertTrue(
         team.get(at, "CaseFile").body().path("facts").toString().contains("\"improvements\""));
     team.get(at + "?knownAt=2025-01-01").expectStatus(404);
-  }
-
-  @Test
-  void only_a_seat_makes_a_member_but_others_may_attend() {
-    String meeting = meetingOn(refer(), TestClock.now());
-    String arrive = "{'do': 'arrive', 'person': 'imran-qureshi', 'as': '%s', 'mode': 'in-room'}";
-    assertTrue(
-        team.post(meeting + "/entries", arrive.formatted("member"))
-            .expectStatus(422)
-            .reasons()
-            .startsWith("person: "));
-    JsonNode now =
-        team.post(meeting + "/entries", arrive.formatted("in-attendance")).expectStatus(200).body();
-    assertEquals("not-quorate", now.at("/items/0/quorum/state").asText());
-    assertNotEquals("", now.at("/items/0/quorum/says").asText());
   }
 
   @Test

@@ -30,11 +30,6 @@ class MiltonKeynesQuorumTest {
   private static final Attendee COUNCIL = member("council");
   private static final Attendee HEALTH = member("icb");
   private static final Attendee POLICE = member("police");
-  private static final Attendee HOSPITAL = member("hospital");
-
-  private static State of(Quorum quorum, Attendee... present) {
-    return quorum.evaluate(List.of(present)).state();
-  }
 
   private static EachOf threePartners() {
     return new EachOf(
