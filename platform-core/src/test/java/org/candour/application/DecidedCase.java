@@ -24,7 +24,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -108,12 +107,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public static String referred(PanelFixture at) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("police");
     String reference =
         done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
             .reference();
@@ -167,12 +161,8 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public CommandOptions report(int since) {
-    return new CommandOptions(
-        EntryBasis.REPORT,
-        Optional.of(new AtInstant(PanelFixture.TEN.plusSeconds(60L * since))),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return CommandOptions.now()
+        .reportedAt(new AtInstant(PanelFixture.TEN.plusSeconds(60L * since)));
   }
 
   public CaseView now() {

@@ -37,12 +37,8 @@ class ExtendedReviewTest {
         asked.does(
             "ann",
             new ProgressCommand.Extend("review-1", "returns", "NS-H-03", until, "A funeral."),
-            new CommandOptions(
-                    EntryBasis.REPORT,
-                    Optional.of(new AtInstant(TestStore.NOW)),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty())
+            CommandOptions.now()
+                .reportedAt(new AtInstant(TestStore.NOW))
                 .withVersionTag(asked.seen().tag())));
 
     LateItem item = late.list(ann).orElseThrow().items().get(0);

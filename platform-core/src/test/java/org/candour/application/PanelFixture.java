@@ -11,6 +11,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
@@ -86,6 +87,15 @@ public record PanelFixture(TestStore db, Instant now) {
 
   public MeetingView execute(String meeting, CommandOptions options, MeetingCommand command) {
     return done(casework().meetings().execute(user("manager"), "panel", meeting, command, options));
+  }
+
+  /** Returns an agency's referral of a child who has had a fall. */
+  public static ReferralCommand.Refer referral(String agency) {
+    return new ReferralCommand.Refer(
+        "rapid",
+        agency,
+        Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+        Map.of("summary", new Value.Text("A fall.")));
   }
 
   /** Returns the result of a command, failing if it was refused. */

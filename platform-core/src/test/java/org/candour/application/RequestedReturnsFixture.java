@@ -15,7 +15,6 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.TestStore;
@@ -44,12 +43,7 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
     Casework casework =
         new Casework(
             db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW);
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "council",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("council");
     CaseView referred =
         done(casework.cases().refer(user(db, "ann"), referral, CommandOptions.now()));
     return new RequestedReturnsFixture(db, casework, referred.reference());

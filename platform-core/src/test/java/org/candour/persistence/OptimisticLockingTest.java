@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.time.LocalDate;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -14,7 +13,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.AtInstant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,12 +30,7 @@ class OptimisticLockingTest {
   }
 
   private static CommandOptions reported() {
-    return new CommandOptions(
-        EntryBasis.REPORT,
-        Optional.of(new AtInstant(TestStore.NOW)),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return CommandOptions.now().reportedAt(new AtInstant(TestStore.NOW));
   }
 
   @Test

@@ -21,7 +21,8 @@ import org.candour.web.common.rendering.TemplateRenderer;
 
 /** Renders a page as the server does. */
 public final class TestPageRenderer {
-  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+  /** Shared, because each new engine parses every macro. */
+  public static final TemplateRenderer TEMPLATES = new TemplateRenderer();
 
   private TestPageRenderer() {}
 

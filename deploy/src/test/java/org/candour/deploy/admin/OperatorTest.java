@@ -1,6 +1,7 @@
 package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -101,13 +102,6 @@ class OperatorTest {
         "england-and-wales",
         "children",
         new FirstAdministrator("Jo Hartley", "council", "business-manager"));
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static Standing join(IssuedInvitationLink link, PersonId person, Instant at) {

@@ -1,6 +1,8 @@
 package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
 import static org.candour.domain.quorum.vote.Ballot.AYE;
 import static org.candour.domain.quorum.vote.Ballot.NO;
 
@@ -14,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
@@ -63,7 +64,6 @@ import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -216,7 +216,7 @@ class OrdinaryBusinessTest {
         .containsExactly("Lost", "Carried");
     assertThat(minutes()).contains("Motion: lost", "Against: fire; probation", "all 5");
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.ChangeItem(
@@ -236,33 +236,33 @@ class OrdinaryBusinessTest {
   @Test
   void a_motion_needs_words_a_quorum_every_ballot_and_the_clerk_or_chair() {
     String item = add("Priorities", Optional.empty());
-    assertThat(refused(move(item))).contains("cannot record a decision before");
+    assertThat(refusal(move(item))).contains("cannot record a decision before");
     hold(VOTERS.subList(0, 4));
 
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.PutMotion(
                         item, " ", votes(AYE, AYE, AYE, AYE), Optional.empty()))))
         .contains("Enter the wording");
-    assertThat(refused(move(item, AYE, AYE, AYE))).contains("Record a vote or an abstention");
+    assertThat(refusal(move(item, AYE, AYE, AYE))).contains("Record a vote or an abstention");
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.PutMotion(
                         item, "That.", votes(NO, NO, NO, AYE), Optional.of(true)))))
         .contains("different result");
     assertThat(
-            refused(
+            refusal(
                 by(
                     "fire",
                     new BusinessCommand.PutMotion(
                         item, "That.", votes(AYE, AYE, AYE, AYE), Optional.empty()))))
         .contains("or the chair");
     done(by("fire", new BusinessCommand.DeclareItemInterest(item, new PersonId("fire"))));
-    assertThat(refused(move(item, AYE, AYE, AYE))).contains("Not quorate");
+    assertThat(refusal(move(item, AYE, AYE, AYE))).contains("Not quorate");
   }
 
   @Test
@@ -326,7 +326,7 @@ class OrdinaryBusinessTest {
     String item = add("Exploitation", Optional.empty());
     hold(VOTERS);
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.CloseItem(
@@ -342,7 +342,7 @@ class OrdinaryBusinessTest {
             "Training on neglect", "", Optional.empty(), false, "", Optional.empty());
     done(casework.business().raise(user("reviewer"), "mktsp", need, CommandOptions.now()));
     assertThat(
-            refused(
+            refusal(
                 casework.business().raise(user("contact"), "mktsp", need, CommandOptions.now())))
         .contains("Only members");
 
@@ -360,7 +360,7 @@ class OrdinaryBusinessTest {
         new BusinessCommand.CloseItem(
             board.items().get(0).item().id(), ItemOutcome.REMOVED, Optional.empty(), "No time.");
     assertThat(
-            refused(
+            refusal(
                 casework
                     .business()
                     .execute(
@@ -384,28 +384,28 @@ class OrdinaryBusinessTest {
             .id();
 
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.AddItem(
                         "Operation", "", Optional.empty(), false, "", Optional.empty()))))
         .contains("why the item is exempt");
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.AddItem(
                         "Case", "", Optional.empty(), true, "", Optional.of(reference)))))
         .contains("about a case");
     assertThat(
-            refused(
+            refusal(
                 by(
                     "fire",
                     new BusinessCommand.AddItem(
                         "Case", "", Optional.empty(), false, "", Optional.of(reference)))))
         .contains("that you have access to");
     assertThat(
-            refused(
+            refusal(
                 by(
                     "clerk",
                     new BusinessCommand.ChangeItem(
@@ -439,14 +439,14 @@ class OrdinaryBusinessTest {
             .questions()
             .get(0)
             .sequence();
-    assertThat(refused(by("clerk", new BusinessCommand.SetStream("http://video.example.org"))))
+    assertThat(refusal(by("clerk", new BusinessCommand.SetStream("http://video.example.org"))))
         .contains("https://");
     assertThat(
             done(by("clerk", new BusinessCommand.SetStream("https://video.example.org"))).stream())
         .isPresent();
     hold(VOTERS);
 
-    assertThat(refused(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?"))))
+    assertThat(refusal(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?"))))
         .contains("before the meeting starts");
     done(by("clerk", new BusinessCommand.AnswerQuestion(sequence, "Because.")));
     assertThat(minutes()).contains("Question from Pat Orr", "Response: Because.");
@@ -498,7 +498,7 @@ class OrdinaryBusinessTest {
         casework.business().preview(user("clerk"), CSP, meeting).orElseThrow().release().id();
     done(publicPage.turn(user("clerk"), true));
     assertThat(publicPage.release(MK, id).orElseThrow().releases()).isEmpty();
-    assertThat(refused(publish("chair", Strictness.PARTIAL))).contains("Only the business unit");
+    assertThat(refusal(publish("chair", Strictness.PARTIAL))).contains("Only the business unit");
 
     done(publish("clerk", Strictness.PARTIAL));
     add("Late item", Optional.empty());
@@ -663,21 +663,21 @@ class OrdinaryBusinessTest {
 
   @Test
   void the_public_part_takes_a_reason_for_each_match_and_a_second_person() {
-    assertThat(refused(publish("clerk", Strictness.FULL))).contains("A second person");
+    assertThat(refusal(publish("clerk", Strictness.FULL))).contains("A second person");
     add("What we learned from " + refer(), Optional.empty());
     assertThat(publisher("clerk").view().orElseThrow().search().matches()).isOne();
     assertThat(publisher("chair").view()).isEmpty();
-    assertThat(refused(publish("clerk", Strictness.LENIENT))).contains("found details");
-    assertThat(refused(submit("clerk", "It is in the news."))).contains("another member");
-    assertThat(refused(submit("contact", "It is in the news."))).contains("another member");
-    assertThat(refused(submit("fire", ""))).contains("why the details");
+    assertThat(refusal(publish("clerk", Strictness.LENIENT))).contains("found details");
+    assertThat(refusal(submit("clerk", "It is in the news."))).contains("another member");
+    assertThat(refusal(submit("contact", "It is in the news."))).contains("another member");
+    assertThat(refusal(submit("fire", ""))).contains("why the details");
 
     done(submit("fire", "It is in the news."));
     assertThat(publisher("fire").view().orElseThrow().search().matches())
         .as("a closed case")
         .isZero();
     add("Added afterwards", Optional.empty());
-    assertThat(refused(publish("fire", Strictness.FULL))).contains("has changed");
+    assertThat(refusal(publish("fire", Strictness.FULL))).contains("has changed");
 
     done(submit("fire", "It is in the news."));
     assertThat(done(publish("fire", Strictness.FULL)).published()).isPresent();
@@ -692,7 +692,7 @@ class OrdinaryBusinessTest {
         .inTransactionWithRetry(
             tx -> tx.repository(FileRepository.class).recordScan(MK, file, FileRow.Scan.WAITS));
 
-    assertThat(refused(publish("clerk", Strictness.LENIENT))).contains("scanned for viruses");
+    assertThat(refusal(publish("clerk", Strictness.LENIENT))).contains("scanned for viruses");
   }
 
   private static void onCase(String reference, CaseCommand command) {
@@ -862,18 +862,5 @@ class OrdinaryBusinessTest {
 
   private static List<String> titles(BusinessView view) {
     return view.agenda().stream().map(BusinessView.Item::title).toList();
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
-  }
-
-  private static String refused(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 }

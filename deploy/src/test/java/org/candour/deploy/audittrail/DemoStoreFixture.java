@@ -123,12 +123,7 @@ record DemoStoreFixture(
   }
 
   static CommandOptions keyed(String key) {
-    return new CommandOptions(
-        CommandOptions.now().basis(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(key));
+    return CommandOptions.now().withKey(Optional.of(key));
   }
 
   static <T> T done(Outcome<T> outcome) {

@@ -1,6 +1,8 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -41,7 +43,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ScrutinyEvent;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -377,17 +378,6 @@ class AuditReportTest {
     return matter(reader, audit).history().stream()
         .filter(entry -> entry.event() instanceof FileEvent.FileAttached)
         .toList();
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Done.class);
-    return ((Outcome.Done<T>) outcome).result();
-  }
-
-  private String refusal(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private static TenantUser user(String partnership, String person) {

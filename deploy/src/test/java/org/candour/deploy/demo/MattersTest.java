@@ -1,6 +1,8 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
@@ -37,7 +38,6 @@ import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -460,16 +460,6 @@ class MattersTest {
         .filter(matter -> matter.reference().equals(reference))
         .findFirst()
         .orElseThrow();
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    return DemoScriptRunner.requireSuccess(outcome);
-  }
-
-  private static String refusal(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private static Value text() {

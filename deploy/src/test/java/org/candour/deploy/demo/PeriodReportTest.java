@@ -46,7 +46,6 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -360,12 +359,7 @@ class PeriodReportTest {
                     Optional.empty(),
                     Optional.of("Improve."),
                     List.of(overdue)),
-                new CommandOptions(
-                    EntryBasis.REPORT,
-                    Optional.of(new OnDate(yesterday)),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty())));
+                CommandOptions.now().reportedAt(new OnDate(yesterday))));
     ReportKey key = start(MK, "delivery-highlight-report", "2026-04");
     writeAll(MK, key);
     PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
@@ -15,6 +14,7 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.application.reviews.publication.PublicationService;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PartnershipId;
@@ -22,7 +22,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.rendering.TemplateRenderer;
 
 /** Test fixture: bundled partnerships with their demo people, and a way to give them a past. */
 final class ReportingFixture implements AutoCloseable {
@@ -35,7 +34,6 @@ final class ReportingFixture implements AutoCloseable {
   final PublicationService publications;
   final PublicPageService publicPage;
 
-  private final TemplateRenderer templates = new TemplateRenderer();
   final DemoFixture demo;
   private int imported;
 
@@ -161,15 +159,7 @@ final class ReportingFixture implements AutoCloseable {
   }
 
   String render(Caller caller, String template, Object view) {
-    return templates.render(
-        template,
-        Map.of(
-            "page",
-            Page.of(caller, MenuSection.BUSINESS, "Title"),
-            "view",
-            view,
-            "csrf",
-            Page.NO_FORM));
+    return RenderedPages.render(template, Page.of(caller, MenuSection.BUSINESS, "Title"), view);
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.deploy.publication.PublishingCase.refusal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.candour.api.common.json.JsonSerialisation;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
@@ -39,9 +39,7 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommissionEvent.CostKind;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -141,12 +139,6 @@ class ReviewerAppointmentTest {
 
   private CommissionView.OfReview review(TenantUser user) {
     return casework.commissions().view(user, reference).orElseThrow().review(REVIEW).orElseThrow();
-  }
-
-  private static String refusal(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private long addCandidate(String name, String address, long pence) {
@@ -392,13 +384,7 @@ class ReviewerAppointmentTest {
   void reporting_an_appointment_that_breaks_a_rule_invites_no_one() {
     done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
     long notIndependent = review(MANAGER).commission().candidates().get(1).sequence();
-    CommandOptions report =
-        new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(new AtInstant(START)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    CommandOptions report = CommandOptions.now().reportedAt(new AtInstant(START));
     assertThat(
             refusal(
                 casework

@@ -1,9 +1,9 @@
 package org.candour.deploy.mail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.candour.deploy.publication.PublishingCase.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.icegreen.greenmail.util.GreenMail;
@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MailCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ProgressCommand;
@@ -64,11 +63,6 @@ class NoticeDeliveryTest {
   private static final PartnershipId KENT = new PartnershipId("kent");
   private static final TenantUser HANNAH = new TenantUser(KENT, new PersonId("hannah"));
   private static final String STEP = "summaries-requested";
-
-  private static <T> T done(Outcome<T> outcome) {
-    assertInstanceOf(Outcome.Done.class, outcome, outcome::toString);
-    return ((Outcome.Done<T>) outcome).result();
-  }
 
   private static InitialAppointment holder(String person, String agency, String post) {
     return InitialAppointment.ofPost(new PersonId(person), person, agency, post);

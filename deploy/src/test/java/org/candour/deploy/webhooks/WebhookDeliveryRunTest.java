@@ -1,5 +1,6 @@
 package org.candour.deploy.webhooks;
 
+import static org.candour.deploy.publication.PublishingCase.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -62,13 +63,6 @@ class WebhookDeliveryRunTest {
   private static final PartnershipKeys KEYS = new PartnershipKeys(ByteString.of(new byte[32]));
   private static final SsrfGuard ALLOWING = WebhookConfig.ssrfGuard("localhost, 127.0.0.1");
   private static final int CASES = 10;
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
-  }
 
   private static WebhookService service(InstallationFixture own, Instant now, SsrfGuard guard) {
     return new WebhookService(

@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,7 +35,6 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
@@ -95,13 +95,6 @@ class CaseClosureTest {
     return refer(db, user, CommandOptions.now(), Map.of("summary", new Value.Text("A fall.")));
   }
 
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
-  }
-
   private static ListRows.CaseRow row(TestStore db, TenantUser user, String reference) {
     return casework(db).lists().cases(user, reference, 1).rows().get(0);
   }
@@ -153,13 +146,7 @@ class CaseClosureTest {
   @Test
   void a_referral_without_effect_stays_open_and_is_the_business_units_to_look_at(TestStore db) {
     TenantUser user = holder(db, MANAGER);
-    CommandOptions report =
-        new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(new AtInstant(NOW)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    CommandOptions report = CommandOptions.now().reportedAt(new AtInstant(NOW));
     String lost = refer(db, user, report, Map.of());
     assertEquals("open", row(db, user, lost).status());
     assertEquals(

@@ -19,7 +19,6 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
@@ -118,13 +117,7 @@ class CaseSubmissionTest {
   @Test
   void is_recorded_once_for_one_key(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    CommandOptions keyed =
-        new CommandOptions(
-            EntryBasis.ACT,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("the-same-key"));
+    CommandOptions keyed = CommandOptions.now().withKey(Optional.of("the-same-key"));
 
     Outcome<CaseSubmission.Receipt> first = submit(asked, FACT, keyed, false);
 

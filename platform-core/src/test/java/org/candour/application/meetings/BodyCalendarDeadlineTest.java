@@ -25,7 +25,6 @@ import org.candour.application.common.store.DueRow;
 import org.candour.application.policy.calendar.DeadlineRecalculator;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ObligationFixture;
@@ -114,12 +113,7 @@ class BodyCalendarDeadlineTest {
     }
 
     String refer() {
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "council",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("council");
       return done(casework().cases().refer(user(), referral, CommandOptions.now())).reference();
     }
 

@@ -1,6 +1,7 @@
 package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -152,11 +153,6 @@ class AccountChangeTest {
       outbox.markSent(next.get());
     }
     return all;
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Done.class);
-    return ((Outcome.Done<T>) outcome).result();
   }
 
   private static String refused(Outcome<?> outcome) {

@@ -1,6 +1,7 @@
 package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -179,13 +180,6 @@ class InvitedPeopleTest {
   private static Secret link(RenderedMail mail) {
     String door = mail.joinPath().orElseThrow();
     return Secret.of(door.substring(door.lastIndexOf('/') + 1)).orElseThrow();
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static String refused(Outcome<?> outcome) {

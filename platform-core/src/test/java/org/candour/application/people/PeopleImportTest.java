@@ -1,6 +1,7 @@
 package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -126,11 +127,6 @@ class PeopleImportTest {
 
   private static TableFile table(String rows) throws UnreadableTableException {
     return TableReader.read((HEADINGS + rows).getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Done.class);
-    return ((Outcome.Done<T>) outcome).result();
   }
 
   private static List<String> leftOut(ImportResult result) {

@@ -1,5 +1,6 @@
 package org.candour.application.people;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -111,13 +112,6 @@ class PeopleJournalTest {
       last = done(casework(db).people().execute(user, command, CommandOptions.now()));
     }
     return last;
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static PersonCommand.NamePerson named(PersonId person, String name) {
@@ -482,13 +476,7 @@ class PeopleJournalTest {
   void and_the_same_request_appoints_once(TestStore db) {
     TenantUser ann = begun(db);
     does(db, ann, named(BEN, "Ben Field"));
-    CommandOptions keyed =
-        new CommandOptions(
-            CommandOptions.now().basis(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("one-key-1"));
+    CommandOptions keyed = CommandOptions.now().withKey(Optional.of("one-key-1"));
     done(casework(db).people().execute(ann, lay(BEN), keyed));
     done(casework(db).people().execute(ann, lay(BEN), keyed));
     assertEquals(4, entries(db, ann).size());

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.BackgroundWork;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -28,7 +29,6 @@ import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar;
@@ -116,12 +116,7 @@ class ApproverTest {
             appointment("mo", "schools", "head"))) {
       RequestedReturnsFixture.done(casework.people().execute(ann, named, CommandOptions.now()));
     }
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "council",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("council");
     String reference =
         RequestedReturnsFixture.done(casework.cases().refer(ann, referral, CommandOptions.now()))
             .reference();

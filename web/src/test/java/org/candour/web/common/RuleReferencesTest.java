@@ -1,6 +1,7 @@
 package org.candour.web.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.TEMPLATES;
 
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -18,13 +18,12 @@ class RuleReferencesTest {
     CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
     ReasonView reason =
         new ReasonView("Too soon.", "Wait.", "NA-C-24", "Working Together", "Days are whole.");
-    return new TemplateRenderer()
-        .render(
-            "test/reasons.vm",
-            Map.of(
-                "page", Page.of(scene.caller(role), MenuSection.CASES, ""),
-                "reasons", List.of(reason),
-                "summary", ErrorSummary.of(List.of(new FieldError("day", reason, false, "")))));
+    return TEMPLATES.render(
+        "test/reasons.vm",
+        Map.of(
+            "page", Page.of(scene.caller(role), MenuSection.CASES, ""),
+            "reasons", List.of(reason),
+            "summary", ErrorSummary.of(List.of(new FieldError("day", reason, false, "")))));
   }
 
   @Test

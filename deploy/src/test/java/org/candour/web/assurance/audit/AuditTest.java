@@ -1,6 +1,8 @@
 package org.candour.web.assurance.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -42,6 +44,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reviews.documents.DocumentTemplate;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.demo.DemoPeopleFixture;
 import org.candour.document.read.table.TableReader;
@@ -52,7 +55,6 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewDocument;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
@@ -63,11 +65,9 @@ import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.validation.Strictness;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -834,29 +834,8 @@ class AuditTest {
 
   private static Document render(String template, AuditView view, Object page, FormView form) {
     return Jsoup.parse(
-        new TemplateRenderer()
-            .render(
-                "audit/" + template + ".vm",
-                Map.of(
-                    "page",
-                    CaseHeader.subpage(view.caseView(), "Audit"),
-                    "view",
-                    page,
-                    "form",
-                    form,
-                    "csrf",
-                    Page.NO_FORM)));
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Done.class);
-    return ((Outcome.Done<T>) outcome).result();
-  }
-
-  private static String refusal(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
+        RenderedPages.render(
+            "audit/" + template + ".vm", CaseHeader.subpage(view.caseView(), "Audit"), page, form));
   }
 
   private static TenantUser user(String partnership, String person) {

@@ -1,11 +1,11 @@
 package org.candour.web.assurance.learning;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.RenderedPages.TEMPLATES;
 import static org.candour.deploy.demo.LearningFixture.REVIEW;
 import static org.candour.deploy.demo.LearningFixture.user;
 import static org.candour.deploy.publication.PublishingCase.done;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,13 +18,12 @@ import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.LearningFixture;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("The learning pages, with Dudley's demo data")
 class LearningPagesTest {
-  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+
   private static final TenantUser MANAGER = user("dudley", "angela-dunn");
   private static final TenantUser SCHOOL = user("dudley", "peter-lowe");
 
@@ -61,15 +60,8 @@ class LearningPagesTest {
   }
 
   private static String render(String template, Caller caller, Object view) {
-    return TEMPLATES.render(
-        "learning/" + template,
-        Map.of(
-            "page",
-            Page.of(caller, MenuSection.LEARNING, "Learning"),
-            "view",
-            view,
-            "csrf",
-            Page.NO_FORM));
+    return RenderedPages.render(
+        "learning/" + template, Page.of(caller, MenuSection.LEARNING, "Learning"), view);
   }
 
   private static CaseLearning learning(String reference) {
@@ -92,10 +84,7 @@ class LearningPagesTest {
   }
 
   private static String show(LearningRoute form, FormData data) {
-    PageModel page = (PageModel) form.flow().show(data).getEntity();
-    Map<String, Object> variables = new HashMap<>(page.variables());
-    variables.put("csrf", Page.NO_FORM);
-    return TEMPLATES.render(page.template(), variables);
+    return RenderedPages.html(form.flow().show(data));
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.deploy.RenderedPages.html;
 import static org.candour.deploy.publication.PublishingCase.done;
 
 import jakarta.ws.rs.core.Response;
@@ -57,12 +58,10 @@ import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,7 +77,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A further referral")
 class FurtherReferralTest {
   private static final String ACCOUNT = "Do not approach the mother.";
-  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+
   private static InstallationFixture installation;
   private final ReferralDesk desk = new ReferralDesk(installation);
   private final TenantUser mo = desk.user("mo");
@@ -189,13 +188,6 @@ class FurtherReferralTest {
             options -> desk.execute("mo", form.command(data)),
             form.next(data),
             form.message(data));
-  }
-
-  private static String html(Response response) {
-    PageModel model = (PageModel) response.getEntity();
-    Map<String, Object> variables = new HashMap<>(model.variables());
-    variables.put("csrf", Page.NO_FORM);
-    return TEMPLATES.render(model.template(), variables);
   }
 
   private static void earlierNodeServes(Duration length) {

@@ -1,6 +1,7 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.RenderedPages.TEMPLATES;
 import static org.candour.deploy.publication.PublishingCase.done;
 import static org.candour.web.cases.referral.ReferralDesk.file;
 
@@ -57,6 +58,7 @@ import org.candour.application.records.retention.RetentionView;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.FieldKind;
@@ -67,7 +69,6 @@ import org.candour.engine.text.FormattedAnswer;
 import org.candour.web.common.Page;
 import org.candour.web.common.PublicFrame;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -77,7 +78,7 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A referral without an account")
 class PublicReferralTest {
-  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+
   private static final String CONTACT =
       "contact Northshire Partnership on 01632 960 100 or unit@example.org";
   private static InstallationFixture installation;
@@ -502,15 +503,10 @@ class PublicReferralTest {
 
     PublicReferralView view = desk.view("eve", referral);
     assertThat(
-            TEMPLATES.render(
+            RenderedPages.render(
                 "cases/referral/received.vm",
-                Map.of(
-                    "page",
-                    Page.plain("Referral"),
-                    "csrf",
-                    Page.NO_FORM,
-                    "view",
-                    new ReceivedReferralPage(view, List.of(), true))))
+                Page.plain("Referral"),
+                new ReceivedReferralPage(view, List.of(), true)))
         .contains("Declined by Mo", "Another area.", "A fall.", "Notes.txt")
         .doesNotContain("Legal hold", "Decline it");
     assertThat(desk.casework.referralInbox().view(desk.user("dee"), referral)).isEmpty();

@@ -30,6 +30,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.retention.RetentionView;
 import org.candour.application.reporting.late.LateItem;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
@@ -38,7 +39,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.family.FamilyFields;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -76,16 +76,10 @@ class ReferralAccessTest {
   }
 
   private String page(String person, String referral) {
-    return new TemplateRenderer()
-        .render(
-            "cases/referral/received.vm",
-            Map.of(
-                "page",
-                Page.plain("Referral"),
-                "csrf",
-                Page.NO_FORM,
-                "view",
-                new ReceivedReferralPage(desk.view(person, referral), List.of(), true)));
+    return RenderedPages.render(
+        "cases/referral/received.vm",
+        Page.plain("Referral"),
+        new ReceivedReferralPage(desk.view(person, referral), List.of(), true));
   }
 
   private void assertClosedToSam(String referral) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
@@ -39,10 +39,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
-import org.candour.web.common.Page;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -250,10 +247,7 @@ class ReplacedReviewTest {
   }
 
   private String page(String name) {
-    PageModel model = (PageModel) journey().show(name, false, "").getEntity();
-    Map<String, Object> variables = new HashMap<>(model.variables());
-    variables.put("csrf", Page.NO_FORM);
-    return new TemplateRenderer().render(model.template(), variables);
+    return RenderedPages.html(journey().show(name, false, ""));
   }
 
   private ReferralJourney journey() {

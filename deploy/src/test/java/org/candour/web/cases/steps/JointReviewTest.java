@@ -20,6 +20,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -32,10 +33,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.cases.JointReviews;
-import org.candour.web.common.CsrfField;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.meetings.sitting.MeetingScreen;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -193,15 +191,8 @@ class JointReviewTest {
 
   private String page(TenantUser user, String step, String act) {
     FormData initial = form(user, step, act, FormData.empty()).initialData();
-    PageModel page =
-        (PageModel)
-            form(user, step, act, initial)
-                .flow(NoticePanel::none, List::of)
-                .show(initial)
-                .getEntity();
-    Map<String, Object> model = new HashMap<>(page.variables());
-    model.put("csrf", new CsrfField("csrf", "token"));
-    return new TemplateRenderer().render(page.template(), model);
+    return RenderedPages.html(
+        form(user, step, act, initial).flow(NoticePanel::none, List::of).show(initial));
   }
 
   private void submit(TenantUser user, String step, String act, FormData data) {

@@ -1,11 +1,11 @@
 package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.RenderedPages.html;
 
 import jakarta.ws.rs.core.Response;
 import java.lang.reflect.Proxy;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +20,8 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.proof.ByteString;
-import org.candour.web.common.CsrfField;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,13 +134,6 @@ class StepSubmissionTest {
     Response response = page.attachAndRecord(view(), data, files);
     assertThat(response.getStatus()).isEqualTo(422);
     return html(response);
-  }
-
-  private static String html(Response response) {
-    PageModel model = (PageModel) response.getEntity();
-    Map<String, Object> variables = new HashMap<>(model.variables());
-    variables.put("csrf", new CsrfField("csrf", "token"));
-    return new TemplateRenderer().render(model.template(), variables);
   }
 
   private FormData answers() {

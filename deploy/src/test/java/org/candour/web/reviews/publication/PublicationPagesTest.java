@@ -1,6 +1,7 @@
 package org.candour.web.reviews.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.RenderedPages.TEMPLATES;
 import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.io.ByteArrayInputStream;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.candour.application.cases.CaseView;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
 import org.candour.domain.criteria.Value;
@@ -24,7 +26,6 @@ import org.candour.web.common.Page;
 import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,6 @@ import org.w3c.dom.Document;
 
 @Tag("database")
 class PublicationPagesTest {
-  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
 
   private static InstallationFixture installation;
 
@@ -55,17 +55,8 @@ class PublicationPagesTest {
 
   private String render(String template, Object view, FormData data) {
     Page page = CaseHeader.subpage(review.view("mo").caseView(), "Publication");
-    return TEMPLATES.render(
-        "publication/" + template,
-        Map.of(
-            "page",
-            page,
-            "view",
-            view,
-            "form",
-            new FormView(data, List.of(), ""),
-            "csrf",
-            Page.NO_FORM));
+    return RenderedPages.render(
+        "publication/" + template, page, view, new FormView(data, List.of(), ""));
   }
 
   private String tab(String person) {

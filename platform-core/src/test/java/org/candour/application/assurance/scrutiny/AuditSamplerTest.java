@@ -1,5 +1,6 @@
 package org.candour.application.assurance.scrutiny;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -117,12 +119,7 @@ class AuditSamplerTest {
     }
 
     String refer() {
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("police");
       return done(casework().cases().refer(user("officer"), referral, CommandOptions.now()))
           .reference();
     }
@@ -175,13 +172,6 @@ class AuditSamplerTest {
     PeopleHistory history(String person) {
       return casework().auditTrail().ofPartnership(user(person)).orElseThrow();
     }
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static List<String> refused(Outcome<SampleView> outcome) {
@@ -446,13 +436,7 @@ class AuditSamplerTest {
   void and_the_same_request_draws_once(TestStore db) {
     Fixture at = Fixture.staffed(db);
     at.refer(3);
-    CommandOptions keyed =
-        new CommandOptions(
-            CommandOptions.now().basis(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("one-key-1"));
+    CommandOptions keyed = CommandOptions.now().withKey(Optional.of("one-key-1"));
     SamplingCommand.DrawSample command = new SamplingCommand.DrawSample(YEAR, 2, "1");
     SampleView first = done(at.casework().scrutiny().draw(at.user("sue"), command, keyed));
     SampleView again = done(at.casework().scrutiny().draw(at.user("sue"), command, keyed));

@@ -1,5 +1,6 @@
 package org.candour.application.cases.access;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgencyCommand;
@@ -28,10 +30,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.CaseAccessProjection;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.reporting.figures.Measure;
@@ -57,34 +56,16 @@ class CaseAccessEnforcementTest {
   /** A partnership with its people, at a fixed time. */
   private record Fixture(TestStore db, Instant now) {
     static Fixture staffed(TestStore db) {
-      Fixture at = new Fixture(db, TestStore.NOW);
-      at.appoint("manager", "council", "post", "manager");
-      at.appoint("second", "council", "post", "manager");
-      at.appoint("scrutineer", "council", "post", "scrutineer");
-      at.appoint("director", "council", "post", "director");
-      at.appoint("nurse", "icb", "post", "nurse");
-      at.appoint("officer", "police", "agency", "");
-      at.appoint("clerk", "icb", "agency", "");
-      at.appoint("head", "schools", "post", "head");
-      return at;
-    }
-
-    void appoint(String person, String agency, String kind, String holding) {
-      AppointmentRow row =
-          AppointmentRowFixture.of(
-              TestStore.id(),
-              new PersonId(person),
-              agency,
-              kind,
-              Optional.empty(),
-              Optional.of(holding).filter(h -> !h.isEmpty()),
-              LocalDate.of(2026, 1, 1),
-              Optional.empty());
-      db.run(
-          tx -> {
-            tx.appointments().upsertPerson(db.here(), new PersonRow(new PersonId(person), person));
-            tx.appointments().appoint(db.here(), row);
-          });
+      PanelFixture panel = new PanelFixture(db, TestStore.NOW);
+      panel.holds("manager", "council");
+      panel.appoint("second", "council", "post", Optional.of("manager"));
+      panel.holds("scrutineer", "council");
+      panel.holds("director", "council");
+      panel.holds("nurse", "icb");
+      panel.appoint("officer", "police", "agency", Optional.empty());
+      panel.appoint("clerk", "icb", "agency", Optional.empty());
+      panel.holds("head", "schools");
+      return new Fixture(db, TestStore.NOW);
     }
 
     Fixture later(Duration time) {
@@ -101,12 +82,7 @@ class CaseAccessEnforcementTest {
 
     /** Refers a case as the police. */
     String refer() {
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("police");
       return done(casework().cases().refer(user("officer"), referral, CommandOptions.now()))
           .reference();
     }
@@ -150,13 +126,6 @@ class CaseAccessEnforcementTest {
     MeetingView meeting(String person, String meeting) {
       return casework().meetings().view(user(person), "panel", meeting).orElseThrow();
     }
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static AccessCommand.DeclareConflict conflict(String person) {

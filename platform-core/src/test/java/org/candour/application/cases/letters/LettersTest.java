@@ -143,12 +143,7 @@ class LettersTest {
   @Test
   void asks_an_agency_for_its_return_before_the_request_is_recorded(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("police");
     String reference =
         PanelFixture.done(
                 at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))

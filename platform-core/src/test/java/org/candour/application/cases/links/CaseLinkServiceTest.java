@@ -31,7 +31,6 @@ import org.candour.application.common.command.CaseLinkCommand.UnlinkCase;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
@@ -93,11 +92,7 @@ class CaseLinkServiceTest {
         .cases()
         .refer(
             at.user(person),
-            new ReferralCommand.Refer(
-                "rapid",
-                "police",
-                Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-                Map.of("summary", new Value.Text("A fall."))),
+            PanelFixture.referral("police"),
             Stream.of(linkTo).map(other -> new LinkCase(other, FAMILY)).toList(),
             CommandOptions.now());
   }

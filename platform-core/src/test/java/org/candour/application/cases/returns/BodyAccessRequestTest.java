@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.access.AccessView;
@@ -21,7 +22,6 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
@@ -84,12 +84,7 @@ class BodyAccessRequestTest {
             new ReferenceDataCache(new StubPolicyTextService(answeredByPanel())),
             () -> TestStore.NOW);
     TenantUser clerk = new TenantUser(db.here(), CLERK);
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "council",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("council");
     TenantUser manager = new TenantUser(db.here(), new PersonId("manager"));
     String reference =
         RequestedReturnsFixture.done(

@@ -46,12 +46,7 @@ class ManagerReturnApprovalTest {
               db.store(),
               new ReferenceDataCache(new StubPolicyTextService(Northshire.withReturnApproval())),
               () -> TestStore.NOW);
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("police");
       String reference =
           done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();

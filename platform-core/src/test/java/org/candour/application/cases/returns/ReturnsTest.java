@@ -65,12 +65,7 @@ class ReturnsTest {
     static Fixture on(TestStore db) {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("sergeant", "police", "agency", Optional.empty());
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("police");
       String reference =
           done(panel
                   .casework()

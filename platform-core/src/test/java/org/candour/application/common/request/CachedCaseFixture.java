@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
@@ -28,7 +29,6 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -61,12 +61,7 @@ final class CachedCaseFixture {
     appoint(first, "inspector", "police", new HoldsPost("inspector"));
     appoint(first, "nurse", "icb", new HoldsPost("nurse"));
     appoint(first, "officer", "schools", new WorksFor("schools"));
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "council",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("council");
     reference =
         done(first.cases().refer(user("manager"), referral, CommandOptions.now())).reference();
     execute(first, action("Ring on the same day."));

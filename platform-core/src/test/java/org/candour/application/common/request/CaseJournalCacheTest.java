@@ -1,5 +1,6 @@
 package org.candour.application.common.request;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.LocalDate;
@@ -7,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
@@ -56,20 +57,8 @@ class CaseJournalCacheTest {
   }
 
   private static String refer(Casework node, TenantUser user) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "council",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("council");
     return done(node.cases().refer(user, referral, CommandOptions.now())).reference();
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static List<Value> texts(Casework node, TenantUser user, String reference) {

@@ -89,12 +89,7 @@ class WebhookNotificationsTest {
   }
 
   private static String referred(PanelFixture at) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("police");
     return done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
         .reference();
   }

@@ -1,5 +1,6 @@
 package org.candour.application.policy.calendar;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CalendarCommand;
@@ -118,12 +120,7 @@ class ClosureDaysTest {
     }
 
     String refer() {
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "council",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("council");
       return done(casework().cases().refer(user("ann"), referral, CommandOptions.now()))
           .reference();
     }
@@ -196,13 +193,6 @@ class ClosureDaysTest {
 
   private static CalendarCommand.CloseDays closing(LocalDate from, LocalDate until) {
     return new CalendarCommand.CloseDays(from, until, "Staff training");
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static List<String> refused(Outcome<?> outcome) {

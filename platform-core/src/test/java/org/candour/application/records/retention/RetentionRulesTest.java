@@ -2,6 +2,7 @@ package org.candour.application.records.retention;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -207,10 +208,6 @@ class RetentionRulesTest {
           List.of(IntegrityViolation.Kind.TEXT),
           checked.faults().stream().map(IntegrityViolation::kind).toList());
     }
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    return PanelFixture.done(outcome);
   }
 
   private static List<String> refused(Outcome<?> outcome) {

@@ -22,7 +22,6 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.summary.SummaryRepository;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -40,12 +39,7 @@ class ReviewSummaryQueryTest {
   private static final LocalDate AGREED = LondonTime.dayOf(TestStore.NOW);
 
   private static String caseWithAction(PanelFixture panel) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("police");
     String reference =
         done(panel.casework().cases().refer(panel.user("officer"), referral, CommandOptions.now()))
             .reference();

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.PanelFixture;
@@ -25,7 +24,6 @@ import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
@@ -50,12 +48,7 @@ class ActionListTest {
     }
 
     static Agreed in(PanelFixture panel) {
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = PanelFixture.referral("police");
       String reference =
           done(panel
                   .casework()

@@ -56,12 +56,7 @@ class HomeServiceTest {
 
   /** Refers a case and asks the police and the health board for their returns. */
   private static String asked(PanelFixture at) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("police");
     String reference =
         PanelFixture.done(
                 at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))

@@ -1,5 +1,6 @@
 package org.candour.application.work.worklist;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +12,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
@@ -40,7 +40,6 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.tasks.CaseTasks;
@@ -289,12 +288,7 @@ class WorkListTest {
   }
 
   private static String refer(TestStore db, TenantUser user) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "council",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("council");
     return done(casework(db).cases().refer(user, referral, CommandOptions.now())).reference();
   }
 
@@ -324,13 +318,6 @@ class WorkListTest {
                 at.status().meeting(),
                 new AgendaCommand.ListItem(reference, "review-1", step),
                 CommandOptions.now()));
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.web.cases.letters;
 
+import static org.candour.web.TestPageRenderer.TEMPLATES;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.Path;
@@ -11,7 +12,6 @@ import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.cases.letters.LettersView;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.CasePageFixture;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,17 +32,16 @@ class LettersPageTest {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
     ReviewStatus review = view.assessment().reviews().get(0);
     String html =
-        new TemplateRenderer()
-            .render(
-                "letters/list.vm",
-                Map.of(
-                    "letters",
-                    LettersPage.of(
-                        new LettersView(
-                            view,
-                            List.of(
-                                new Addressee(LetterKind.NATIONAL, review, "", "National Panel"),
-                                new Addressee(LetterKind.AGENCY, review, "a&b", "The <A>"))))));
+        TEMPLATES.render(
+            "letters/list.vm",
+            Map.of(
+                "letters",
+                LettersPage.of(
+                    new LettersView(
+                        view,
+                        List.of(
+                            new Addressee(LetterKind.NATIONAL, review, "", "National Panel"),
+                            new Addressee(LetterKind.AGENCY, review, "a&b", "The <A>"))))));
     assertTrue(html.contains("to the National Panel"), html);
     assertTrue(html.contains("/reviews/review-1/letters/national\""), html);
     assertTrue(html.contains("/letters/agency?agency=a%26b\""), html);

@@ -1,9 +1,8 @@
 package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,14 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RequestPagesTest {
   private static RequestTarget target(CaseView view) {
     return RequestTarget.of(view, view.assessment().reviews().get(0), "");
-  }
-
-  private static FormData form(String... fields) {
-    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
-    for (int i = 0; i < fields.length; i += 2) {
-      sent.add(fields[i], fields[i + 1]);
-    }
-    return new FormData(sent);
   }
 
   private static CaseView withReturns() {
@@ -161,7 +152,7 @@ class RequestPagesTest {
         new AgencyRequestForm(
             target(view),
             view.assessment().facts(),
-            form("agencies", "icb", "organisation-2-name", "Mill School"));
+            formData("agencies", "icb", "organisation-2-name", "Mill School"));
 
     assertThat(
             Stream.of(

@@ -1,6 +1,7 @@
 package org.candour.web.common.savedforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.TEMPLATES;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.web.common.CsrfField;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.FormElement;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DraftStamperTest {
 
   private static final String URL = "/p/north/cases/N-1/facts";
-  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+
   private static final Instant NOW = Instant.parse("2026-03-16T10:00:00Z");
 
   private static String page(String formAttributes, String fields) {

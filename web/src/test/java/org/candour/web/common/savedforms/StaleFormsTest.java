@@ -1,6 +1,7 @@
 package org.candour.web.common.savedforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.TEMPLATES;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.web.common.form.FormBaseline;
 import org.candour.web.common.form.StaleFormMerge;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -141,10 +141,7 @@ class StaleFormsTest {
   void shows_both_answers_when_two_people_change_one() {
     String page =
         ConflictNotice.addTo(
-            CURRENT,
-            "/p/x/details",
-            merge(Map.of("name", List.of("<Cat>"))),
-            new TemplateRenderer());
+            CURRENT, "/p/x/details", merge(Map.of("name", List.of("<Cat>"))), TEMPLATES);
 
     assertThat(page).contains("<b>Name</b> is now “Bea”", "<details open>", "<title>Error: ");
     assertThat(form(page).values())
@@ -155,7 +152,7 @@ class StaleFormsTest {
   @Test
   void shows_what_was_typed_if_the_page_no_longer_has_the_form() {
     StaleFormMerge merge = merge(Map.of("name", List.of("Cat Reed")));
-    assertThat(ConflictNotice.addTo(CURRENT, "/p/x/other", merge, new TemplateRenderer()))
+    assertThat(ConflictNotice.addTo(CURRENT, "/p/x/other", merge, TEMPLATES))
         .contains("removed or closed", "Cat Reed");
   }
 

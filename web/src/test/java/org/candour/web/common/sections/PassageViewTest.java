@@ -1,12 +1,12 @@
 package org.candour.web.common.sections;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.TEMPLATES;
 
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.sections.ReportText;
 import org.candour.document.write.pdf.Passage;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.Test;
 
 class PassageViewTest {
@@ -18,10 +18,8 @@ class PassageViewTest {
         ReportText.markdown("## Health\n\n3. Say <b>\n   - why\n\n" + table).passages();
 
     String html =
-        new TemplateRenderer()
-            .render(
-                "sections/passages.vm",
-                Map.of("level", "h3", "passages", PassageView.of(passages)));
+        TEMPLATES.render(
+            "sections/passages.vm", Map.of("level", "h3", "passages", PassageView.of(passages)));
     assertThat(html)
         .contains(
             "Health</h3>", "<span>3. </span>Say &lt;b&gt;<ul", "Measure</th>", "&lt;i&gt;</td>");

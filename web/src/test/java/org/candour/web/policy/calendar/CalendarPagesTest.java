@@ -1,11 +1,10 @@
 package org.candour.web.policy.calendar;
 
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,6 @@ import org.candour.engine.calendar.MovedDate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -123,14 +121,6 @@ class CalendarPagesTest {
     assertFalse(html.contains("/calendar/close"), html);
     assertFalse(html.contains("/calendar/1\""), html);
     assertFalse(html.contains("Ann"), html);
-  }
-
-  private static FormData formData(String... pairs) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    for (int i = 0; i < pairs.length; i += 2) {
-      form.putSingle(pairs[i], pairs[i + 1]);
-    }
-    return new FormData(form);
   }
 
   private static ClosureImpact impact(CasePageFixture scenes, boolean opens, boolean second) {

@@ -1,6 +1,7 @@
 package org.candour.web.work.worklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.TEMPLATES;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,6 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -275,11 +275,11 @@ class HomePageTest {
   void says_that_the_data_is_fictional_only_in_a_demo() {
     Map<String, Object> model =
         new HashMap<>(Map.of("page", Page.plain("Any"), "view", "", "csrf", Page.NO_FORM));
-    TemplateRenderer templates = new TemplateRenderer();
-    assertThat(templates.render("auth/accessibility.vm", model)).doesNotContain("fictional");
+
+    assertThat(TEMPLATES.render("auth/accessibility.vm", model)).doesNotContain("fictional");
 
     model.put("demo", true);
 
-    assertThat(templates.render("auth/accessibility.vm", model)).contains("fictional");
+    assertThat(TEMPLATES.render("auth/accessibility.vm", model)).contains("fictional");
   }
 }
