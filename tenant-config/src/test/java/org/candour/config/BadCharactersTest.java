@@ -91,6 +91,7 @@ class BadCharactersTest {
   }
 
   @Test
+  @Tag("long")
   void deep_long_paths_of_many_parts_take_no_more_memory_than_there_is() {
     StringBuilder deep = new StringBuilder();
     for (int i = 0; i < 20; i++) {

@@ -125,6 +125,7 @@ class BadInputTest {
   }
 
   @Test
+  @Tag("long")
   void a_megabyte_of_dangling_references_is_handled_in_time() {
     StringBuilder many = new StringBuilder(SmallFramework.SOUND);
     String references = "nobody-of-this-name-is-here, ".repeat(400);
@@ -138,6 +139,7 @@ class BadInputTest {
   }
 
   @Test
+  @Tag("long")
   void steps_that_wait_for_many_others_are_answered_in_time() {
     StringBuilder many = new StringBuilder(SmallFramework.SOUND);
     for (int i = 0; i < 490; i++) {

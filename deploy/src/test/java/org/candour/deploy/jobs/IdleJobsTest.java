@@ -369,6 +369,7 @@ class IdleJobsTest {
   }
 
   @Test
+  @Tag("long")
   void an_idle_round_sends_as_many_statements_with_many_partnerships_as_with_few()
       throws Exception {
     openPartnerships(1, 2);

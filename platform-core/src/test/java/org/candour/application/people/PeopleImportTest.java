@@ -46,6 +46,7 @@ import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -204,6 +205,7 @@ class PeopleImportTest {
   }
 
   @Test
+  @Tag("long")
   void takes_a_hundred_roles_at_a_time(TestStore db) throws Exception {
     String rows =
         IntStream.range(0, 101)

@@ -9,6 +9,7 @@ import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditTarget.EditorKind;
 import org.candour.config.tree.PolicyPath;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class EditTargetTest {
           reviews.annual-safeguarding-report | Report sections         | +               | name=Our finances
           reviews.multi-agency-audit         | Audit questions         | +               | name=Was the family asked?; rule-says=Every audit asks this.
           """)
+  @Tag("long")
   void a_likely_change_is_reached_by_name_and_needs_no_text(
       String page, String row, String item, String typed) {
     String at =

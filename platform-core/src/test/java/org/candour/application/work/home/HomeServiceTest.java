@@ -35,6 +35,7 @@ import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -142,6 +143,7 @@ class HomeServiceTest {
   }
 
   @Test
+  @Tag("long")
   void only_the_most_urgent_of_many_reviews_are_listed(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     for (int i = 0; i < 12; i++) {

@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -31,6 +32,7 @@ class SearchResultsTest {
   }
 
   @Test
+  @Tag("long")
   void reaches_every_case_page_by_page_with_the_true_total(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     List<String> referred = new ArrayList<>();
@@ -99,6 +101,7 @@ class SearchResultsTest {
   }
 
   @Test
+  @Tag("long")
   void of_ones_own_tasks_is_not_cut_short(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     Optional<LocalDate> due = Optional.of(LocalDate.of(2026, 2, 2));

@@ -31,6 +31,7 @@ import org.candour.persistence.BulkCaseInserter;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -49,6 +50,7 @@ class ListExportTest {
   }
 
   @Test
+  @Tag("long")
   void has_every_case_once_the_newest_first_and_those_of_a_reference(TestStore db)
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
@@ -80,6 +82,7 @@ class ListExportTest {
   }
 
   @Test
+  @Tag("long")
   void has_every_deadline_once_even_when_many_share_a_timestamp(TestStore db) throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     TenantUser ann = RequestedReturnsFixture.user(db, "ann");
