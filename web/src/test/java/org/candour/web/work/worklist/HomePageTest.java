@@ -219,7 +219,7 @@ class HomePageTest {
     assertThat(html)
         .containsSubsequence(
             "2 reviews are overdue</h1>",
-            "Another review is delayed.",
+            "1 more review is delayed.",
             "/overview#late",
             "200 live reviews",
             "Day 20<",
