@@ -1,6 +1,7 @@
 package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,6 +46,7 @@ import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -128,11 +130,6 @@ class PeopleImportTest {
     return TableReader.read((HEADINGS + rows).getBytes(StandardCharsets.UTF_8));
   }
 
-  private static <T> T done(Outcome<T> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Done.class);
-    return ((Outcome.Done<T>) outcome).result();
-  }
-
   private static List<String> leftOut(ImportResult result) {
     return result.preview().leftOut().stream()
         .skip(1)
@@ -208,6 +205,7 @@ class PeopleImportTest {
   }
 
   @Test
+  @Tag("long")
   void takes_a_hundred_roles_at_a_time(TestStore db) throws Exception {
     String rows =
         IntStream.range(0, 101)

@@ -35,6 +35,7 @@ import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -56,12 +57,7 @@ class HomeServiceTest {
 
   /** Refers a case and asks the police and the health board for their returns. */
   private static String asked(PanelFixture at) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
+    ReferralCommand.Refer referral = PanelFixture.referral("police");
     String reference =
         PanelFixture.done(
                 at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
@@ -147,6 +143,7 @@ class HomeServiceTest {
   }
 
   @Test
+  @Tag("long")
   void only_the_most_urgent_of_many_reviews_are_listed(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     for (int i = 0; i < 12; i++) {
