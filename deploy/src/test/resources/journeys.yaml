@@ -48,9 +48,9 @@ journeys:
   stockport-learning-review:
     { policy: stockport, type: Case referred to the panel, main: true, press first: [Write the chronology], choose: [Multi-Agency Learning Review, Critical incident.*],
       answers: { Serious Case Review are likely: "No", ^Date of death: skip } }
-  kent-rapid-review: { policy: kent, type: Rapid Review, choose: ["No (further )?(review|action).*"] }
+  kent-rapid-review: { policy: kent, type: Rapid Review, main: true, choose: ["No (further )?(review|action).*"] }
   mk-child-rapid-review: { policy: mk-together, type: Rapid Review (child), main: true, choose: ["No (further )?(review|action).*"] }
-  dudley-rapid-review: { policy: dudley, type: Rapid Review, choose: ["No (further )?(review|action).*"], answers: { Reason for not following: any } }
+  dudley-rapid-review: { policy: dudley, type: Rapid Review, main: true, choose: ["No (further )?(review|action).*"], answers: { Reason for not following: any } }
   template-rapid-review: { policy: children-and-adults, type: "Rapid review of a child's case", choose: ["No (further )?(review|action).*"] }
 
   stockport-serious-case-review: { policy: stockport, type: Case referred to the panel, choose: [Death] }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-@DisplayName("The main review, through the pages")
+@DisplayName("The main review of each partnership, through the pages")
 class MainJourneysIT {
   private static Setting setting;
 
