@@ -33,11 +33,9 @@ public record CasePageFactory(CaseView view) {
             .map(ReasonView::of)
             .toList(),
         recordsToConfirm(),
-        view.assessment().reviews().stream()
-            .map(r -> ReviewPanel.of(r, view, head.base(), now()))
-            .toList(),
+        view.assessment().reviews().stream().map(r -> ReviewPanel.of(r, view, now())).toList(),
         view.assessment().caseDuties().stream()
-            .map(r -> ReviewPanel.of(r, view, head.base(), now()))
+            .map(r -> ReviewPanel.of(r, view, now()))
             .filter(ReviewPanel::hasApplicableSteps)
             .toList(),
         withheldReasons());

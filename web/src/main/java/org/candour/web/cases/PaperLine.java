@@ -1,7 +1,6 @@
 package org.candour.web.cases;
 
 import org.candour.engine.access.PaperStatus;
-import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
@@ -17,7 +16,6 @@ import org.candour.web.common.Urls;
  */
 public record PaperLine(
     String name,
-    Badge badge,
     String from,
     String seenBy,
     String draft,
@@ -35,9 +33,6 @@ public record PaperLine(
     boolean restricted = !paperStatus.against().isEmpty();
     return new PaperLine(
         paperStatus.paper().name(),
-        restricted
-            ? new Badge(Badge.Look.REST, "Restricted")
-            : new Badge(Badge.Look.DONE, "Available to you"),
         String.join("; ", paperStatus.drawnFrom()),
         String.join("; ", paperStatus.seenBy()),
         paperStatus.draftUntil().orElse(""),

@@ -22,29 +22,24 @@ import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.Urls;
 
 /**
  * View model of one review on the steps page.
  *
- * @param whole whether the reader sees the review in full
  * @param noLongerNeeded the tasks that a decision overtook
  * @param ended when and how it ended; empty while it is open
  * @param prohibited the actions that are prohibited in it
- * @param papers its papers and who may see them
  */
 public record ReviewPanel(
     String id,
     String type,
     Origin origin,
-    boolean whole,
     List<DelayCard> delay,
     Steps steps,
     List<Finished> finished,
     List<String> noLongerNeeded,
     String ended,
-    List<ReasonView> prohibited,
-    List<PaperLine> papers) {
+    List<ReasonView> prohibited) {
 
   /**
    * How the review came about.
@@ -69,15 +64,13 @@ public record ReviewPanel(
     }
   }
 
-  static ReviewPanel of(ReviewStatus review, CaseView view, String base, Instant now) {
-    String here = base + Urls.of("reviews", review.review());
+  static ReviewPanel of(ReviewStatus review, CaseView view, Instant now) {
     String agency =
         review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency());
     return new ReviewPanel(
         review.type().isOfCase() ? "case" : review.review(),
         review.type().name(),
         new Origin(basis(review, view), review.opened().displayText(), agency),
-        view.reads(review.review()),
         DelayCard.of(review, view),
         steps(review, view),
         finished(review, view, now),
@@ -98,11 +91,7 @@ public record ReviewPanel(
                                 gap.problem()
                                     + " This review stays open until the business unit fixes the policy and moves the case to the new version."))
             .orElse(""),
-        ReasonView.of(review.prohibited()),
-        view.papers().stream()
-            .filter(paper -> paper.review().equals(review.review()))
-            .map(paper -> PaperLine.below(here, paper))
-            .toList());
+        ReasonView.of(review.prohibited()));
   }
 
   /** Whether any of its steps applies in this case. */

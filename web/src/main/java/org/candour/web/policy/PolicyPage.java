@@ -65,12 +65,10 @@ public record PolicyPage(
    * A rule shown beside a statement.
    *
    * @param anchor its HTML id; empty after its first occurrence
-   * @param href a link to its first occurrence
    */
   public record RuleNote(
       String id,
       String anchor,
-      String href,
       String message,
       String cites,
       String enforcement,
@@ -154,7 +152,6 @@ public record PolicyPage(
     return new RuleNote(
         id,
         anchor,
-        RuleLink.to(id),
         rule.text(),
         PolicyClause.describeSource(rule),
         PolicyClause.describeEnforcement(rule),

@@ -24,7 +24,6 @@ import org.candour.web.common.form.AnswerLine;
  *
  * @param age their age; empty if it is not known or they have died
  * @param summary their relationship and circumstances in one line
- * @param born text such as "born 2 June 1999"; empty if it is not known
  * @param details everything known about them, with labels
  * @param url the URL of the form that changes them
  */
@@ -33,9 +32,6 @@ public record FamilyMemberView(
     String age,
     String relationship,
     String summary,
-    String born,
-    String otherNames,
-    String address,
     boolean subject,
     boolean removable,
     boolean doNotContact,
@@ -61,9 +57,6 @@ public record FamilyMemberView(
         family.relationshipOf(member)
             + (circumstances.isEmpty() ? "" : ", " + circumstances)
             + member.note().map(note -> ". " + note).orElse(""),
-        born,
-        member.otherNames().orElse(""),
-        member.address().orElse(""),
         family.isAnySubject(member),
         family.canRemove(member),
         member.doNotContact(),

@@ -37,11 +37,6 @@ public record ClosureImpactSection(
   /** A sentence about two steps of a case that would be out of order. */
   public record OutOfOrderLine(String reference, String href, String message) {}
 
-  /** Returns an empty section, for use before the impact is calculated. */
-  static ClosureImpactSection none() {
-    return new ClosureImpactSection("", List.of(), 0, List.of());
-  }
-
   /** One affected deadline. */
   public record Row(
       String reference,

@@ -43,8 +43,7 @@ public record RetentionListPage(
       String until,
       String explanation,
       ReasonView rule,
-      String heldSince,
-      String erased) {
+      String heldSince) {
 
     static RecordRow of(RetentionView.Row row, Caller caller) {
       String partnership = caller.user().partnership().value();
@@ -72,8 +71,7 @@ public record RetentionListPage(
           displayText(row.until()),
           row.counted(),
           row.rule().map(ReasonView::of).orElse(new ReasonView("", "", "", "", "")),
-          displayText(row.held()),
-          displayText(row.erased()));
+          displayText(row.held()));
     }
 
     private static String displayText(Optional<LocalDate> day) {

@@ -28,7 +28,6 @@ public record ReviewerPanel(List<Section> reviews) {
    * @param tasks the steps that the quotes or the costs have opened
    */
   public record Section(
-      String id,
       String name,
       String role,
       boolean unnamed,
@@ -114,7 +113,6 @@ public record ReviewerPanel(List<Section> reviews) {
     String id = review.id();
     String base = CaseHeader.url(view.caller(), view.reference());
     return new Section(
-        id,
         review.review().type().name(),
         review.role(),
         review.isUnnamed(),
