@@ -1,9 +1,12 @@
 package org.candour.api.common.json;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.copies.Copy;
@@ -85,464 +88,258 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** The first API version with partial dates (a year, or a month and year). */
   public static final LocalDate PARTLY_KNOWN = DECEMBER;
 
-  /** All current fallbacks. */
+  /** All current fallbacks, oldest version first. */
   public static final ApiVersionFallbacks TODAY =
-      new ApiVersionFallbacks(
-          Map.<Object, Fallback>ofEntries(
-              Map.entry(DecisionEvent.Agreed.class, fallbackTo(AccessEvent.DeclarationsMade.class)),
-              Map.entry(
-                  DecisionEvent.Agreed.Act.DECIDE,
-                  new Fallback(DECEMBER_31, DecisionEvent.Agreed.Act.SETTLE)),
-              Map.entry(AccessEvent.AnswerAgreed.class, fallbackTo(AccessEvent.AccessAsked.class)),
-              Map.entry(
-                  CorrectionEvent.RecordAnswered.class,
-                  fallbackTo(ScrutinyEvent.ChallengeAnswered.class)),
-              Map.entry(
+      of(
+          addedIn(DECEMBER, AccessEvent.AnswerAgreed.class)
+              .fallingBackTo(AccessEvent.AccessAsked.class),
+          addedIn(DECEMBER, AccessEvent.TakesPartNoLonger.class)
+              .fallingBackTo(AccessEvent.AccessEnded.class),
+          addedIn(DECEMBER, AccessEvent.TakesPart.class)
+              .fallingBackTo(AccessEvent.AccessGiven.class),
+          addedIn(DECEMBER, DecisionEvent.Agreed.class)
+              .fallingBackTo(AccessEvent.DeclarationsMade.class),
+          addedIn(DECEMBER, AgencyEvent.AgenciesAsked.class)
+              .fallingBackTo(AgencyEvent.AgenciesNamed.class),
+          addedIn(
+                  DECEMBER,
+                  CalendarEvent.DaysOpened.class,
+                  MeetingEvent.MeetingCalledOff.class,
                   ProgressEvent.SittingCalledOff.class,
-                  fallbackTo(CorrectionEvent.Corrected.class)),
-              Map.entry(
-                  ReviewEvent.CaseSetAside.class, fallbackTo(CorrectionEvent.Corrected.class)),
-              Map.entry(
-                  DelayEvent.DelayStarted.class,
-                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  DelayEvent.DelayReviewed.class,
-                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  DelayEvent.DelayEnded.class,
-                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReviewEvent.CasePassedOn.class,
-                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReviewEvent.ReviewSetAside.class,
-                  new Fallback(JANUARY_2, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  RetentionEvent.HoldPlaced.class,
-                  new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  RetentionEvent.HoldLifted.class,
-                  new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  RetentionEvent.RetentionEnded.class,
-                  new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CaseMigrationEvent.GoesByVersion.class,
-                  fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AgencyEvent.AgenciesAsked.class, fallbackTo(AgencyEvent.AgenciesNamed.class)),
-              Map.entry(
-                  AccessEvent.InviteeJoined.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReturnEvent.ReturnClosed.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReturnEvent.MoreTimeAsked.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReturnEvent.ColleagueProposed.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReturnEvent.ReturnProposalAnswered.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReturnEvent.ReturnUploaded.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReturnEvent.ReturnRestricted.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ProgressEvent.PackSent.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ProgressEvent.NoticeSent.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(FileEvent.FileAttached.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
+                  ReviewEvent.CaseSetAside.class)
+              .fallingBackTo(CorrectionEvent.Corrected.class),
+          addedIn(DECEMBER, CalendarEvent.DaysClosed.class).fallingBackTo(DutyEvent.DutyDone.class),
+          addedIn(DECEMBER, FieldKind.CHRONOLOGY).fallingBackTo(FieldKind.GROUP),
+          addedIn(
+                  DECEMBER,
+                  MeetingEvent.MeetingAnswered.class,
                   MeetingEvent.MeetingFileAttached.class,
-                  fallbackTo(MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  ActionPlanEvent.Recommended.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ActionAgreed.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ActionReported.class,
-                  fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ActionChanged.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ActionsReminded.class,
-                  fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ActionAnswered.class,
-                  fallbackTo(ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.RecommendationAnswered.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ActionReported.Progress.COMMITTED,
-                  new Fallback(DECEMBER_26, ActionPlanEvent.ActionReported.Progress.UNDER_WAY)),
-              Map.entry(
-                  ActionPlanEvent.MeasureSet.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ImpactCheckBooked.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ActionPlanEvent.ImpactChecked.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ContactEvent.FamilyContactNamed.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ContactEvent.ContactDetailsRecorded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ContactEvent.ContactMade.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ContactEvent.ContactNoted.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ContactEvent.PromiseMade.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ContactEvent.PromiseClosed.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  FamilyEvent.RelativeAdded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  FamilyEvent.FamilyMemberChanged.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  FamilyEvent.RelativeRemoved.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  FamilyEvent.SubjectRecorded.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  FamilyEvent.SubjectWithdrawn.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.FindingRecorded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.FindingClassified.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.RecommendationClassified.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.BulletinSent.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.LearningMeetingArranged.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.LearningMeetingCancelled.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.AttendeeNamed.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.LearningMeetingHeld.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.LearningShared.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.CourseFindingsLinked.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.ParticipantAdded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  LearningEvent.SurveySent.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  FurtherReferralEvent.ReferralAdded.class,
-                  new Fallback(DECEMBER_31, NoteEvent.CaseNoteAdded.class)),
-              Map.entry(
-                  FurtherReferralEvent.PersonReferred.class,
-                  new Fallback(DECEMBER_31, NoteEvent.CaseNoteAdded.class)),
-              Map.entry(
-                  FurtherReferralEvent.FactsReferred.class,
-                  new Fallback(DECEMBER_31, NoteEvent.CaseNoteAdded.class)),
-              Map.entry(
-                  NoteEvent.CaseNoteAdded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReportEvent.ReportSectionSaved.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReportEvent.ReportSubmitted.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReportEvent.ReportSectionRequested.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReportEvent.ReportFiguresFrozen.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReportEvent.ReportSignedOff.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ReportEvent.ReportReturned.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleasePrepared.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleaseSubmitted.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleaseConfirmed.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleaseReturned.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleasePublished.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleaseWithdrawn.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicationEvent.ReleaseKept.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(FieldKind.WEB_ADDRESS, new Fallback(DECEMBER_26, FieldKind.TEXT)),
-              Map.entry(
-                  AuditEvent.AuditQuestionsSet.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AuditEvent.AuditSubjectRecorded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AuditEvent.AuditSubjectRemoved.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AuditEvent.AuditFormSent.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AuditEvent.AuditModerated.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AuditEvent.AuditConcernRaised.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  AuditEvent.AuditConcernUpdated.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommentEvent.DraftCirculated.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommentEvent.DraftCommented.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommentEvent.CommentAnswered.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CaseLinkEvent.CaseLinked.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CaseLinkEvent.CaseUnlinked.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  PublicReferralEvent.PublicReferralRedacted.class,
-                  new Fallback(DECEMBER_31, DutyEvent.DutyDone.class)),
-              Map.entry(Copy.Fate.KEPT, new Fallback(DECEMBER_31, Copy.Fate.ON_HOLD)),
-              Map.entry(
-                  PublicReferralEvent.ReferralFormSwitched.class,
-                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
-              Map.entry(
-                  PublicReferralEvent.ReferralConflictRecorded.class,
-                  new Fallback(DECEMBER_31, DutyEvent.DutyDone.class)),
-              Map.entry(
-                  PublicReferralEvent.PublicReferralHandled.class,
-                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
-              Map.entry(
-                  PersonEvent.SessionsEnded.class,
-                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
-              Map.entry(
-                  PrivacyEvent.PrivacyNoticeSaved.class,
-                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
-              Map.entry(
-                  ProtectionEvent.ProtectionsRecorded.class,
-                  new Fallback(DECEMBER_31, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  IdentifierKind.RESTRICTED, new Fallback(DECEMBER_31, IdentifierKind.REFERENCE)),
-              Map.entry(
-                  DisclosureEvent.MatchesConfirmed.class,
-                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  BusinessEvent.MeetingSubmitted.class,
-                  new Fallback(DECEMBER_30, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  ReportEvent.ReportRedirected.class,
-                  new Fallback(DECEMBER_30, ReportEvent.ReportSubmitted.class)),
-              Map.entry(
-                  ReportEvent.ReportTextChecked.class,
-                  new Fallback(DECEMBER_31, ReportEvent.ReportSectionSaved.class)),
-              Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
-              Map.entry(
-                  BusinessEvent.ItemRaised.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.ItemChanged.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.ItemClosed.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.MotionPut.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.PaperAttached.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.ItemActionsAgreed.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.StreamLinked.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.QuestionReceived.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.QuestionAnswered.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  BusinessEvent.MeetingPublished.class,
-                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
-              Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
-              Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),
-              Map.entry(
-                  ScrutinyAuditEvent.ScrutinySampleTaken.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.BlindAuditBegan.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.OwnDecisionRecorded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.WorksheetSaved.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.WorksheetFiled.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.ScrutinyReportDrafted.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.ScrutinyReportSubmitted.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.DiaryEntryAdded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  ScrutinyAuditEvent.DiaryEntryRemoved.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(ReadKind.FILE, fallbackTo(ReadKind.PAPER)),
-              Map.entry(FieldKind.CHRONOLOGY, fallbackTo(FieldKind.GROUP)),
-              Map.entry(
-                  CommissionEvent.CandidateRecorded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommissionEvent.ReviewerAppointed.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommissionEvent.ReviewerRemoved.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommissionEvent.CostRecorded.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommissionEvent.ReviewerAsked.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(
-                  CommissionEvent.ReviewerReplied.class,
-                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-              Map.entry(FieldKind.MONEY, new Fallback(DECEMBER_26, FieldKind.TEXT)),
-              Map.entry(FieldKind.PERSON, new Fallback(DECEMBER_26, FieldKind.TEXT)),
-              Map.entry(FieldKind.CASES, new Fallback(DECEMBER_26, FieldKind.TEXT)),
-              Map.entry(FieldKind.DOCUMENT, new Fallback(DECEMBER_26, FieldKind.NUMBER)),
-              Map.entry(EntryFlag.Kind.OUTSIDE, new Fallback(DECEMBER_30, EntryFlag.Kind.NOTE)),
-              Map.entry(EntryFlag.Kind.UNDATED, new Fallback(DECEMBER_30, EntryFlag.Kind.NOTE)),
-              Map.entry(EntryFlag.Kind.GAP, new Fallback(DECEMBER_26, EntryFlag.Kind.NOTE)),
-              Map.entry(AccessEvent.TakesPart.class, fallbackTo(AccessEvent.AccessGiven.class)),
-              Map.entry(
-                  AccessEvent.TakesPartNoLonger.class, fallbackTo(AccessEvent.AccessEnded.class)),
-              Map.entry(
-                  MeetingEvent.MeetingMoved.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  MeetingEvent.MeetingCalledOff.class, fallbackTo(CorrectionEvent.Corrected.class)),
-              Map.entry(
-                  MeetingEvent.MeetingLinked.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  MeetingEvent.MeetingAnswered.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  MinutesEvent.MinutesSent.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
-              Map.entry(
-                  MinutesEvent.MinutesAnswered.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
-              Map.entry(PolicyEvent.PolicySent.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  PolicyEvent.PolicyApproved.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  PolicyEvent.PolicyReturned.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  PolicyEvent.PolicyWithdrawn.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  PolicyEvent.ReadingConfirmed.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  RestoreEvent.DatabaseRestored.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(WebhookEvent.ProgramTold.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  InvitationEvent.PersonInvited.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
+                  MeetingEvent.MeetingLinked.class,
+                  MeetingEvent.MeetingMoved.class,
+                  MinutesEvent.MinutesAnswered.class,
+                  MinutesEvent.MinutesSent.class)
+              .fallingBackTo(MeetingEvent.MeetingCalled.class),
+          addedIn(
+                  DECEMBER,
                   InvitationEvent.InvitationAccepted.class,
-                  fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
                   InvitationEvent.InvitationWithdrawn.class,
-                  fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  InvitationEvent.AccountConfirmationRequested.class,
-                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  InvitationEvent.AccountConfirmed.class,
-                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  InvitationEvent.AccountDeclined.class,
-                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  InvitationEvent.AccountChangeStarted.class,
-                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  InvitationEvent.AccountChanged.class,
-                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
-              Map.entry(
-                  OrganisationEvent.OrganisationRecorded.class,
-                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
-              Map.entry(
+                  InvitationEvent.PersonInvited.class,
+                  PersonEvent.HowToReach.class,
+                  PolicyEvent.PolicyApproved.class,
+                  PolicyEvent.PolicyReturned.class,
+                  PolicyEvent.PolicySent.class,
+                  PolicyEvent.PolicyWithdrawn.class,
+                  PolicyEvent.ReadingConfirmed.class,
+                  RestoreEvent.DatabaseRestored.class,
+                  WebhookEvent.ProgramTold.class)
+              .fallingBackTo(PersonEvent.PersonNamed.class),
+          addedIn(DECEMBER, ReadKind.ACTIONS).fallingBackTo(ReadKind.CASE),
+          addedIn(DECEMBER, ReadKind.FILE).fallingBackTo(ReadKind.PAPER),
+          addedIn(
+                  DECEMBER,
+                  ActionPlanEvent.ActionAgreed.class,
+                  ActionPlanEvent.ActionAnswered.class,
+                  ActionPlanEvent.ActionChanged.class,
+                  ActionPlanEvent.ActionReported.class,
+                  ActionPlanEvent.ActionsReminded.class,
+                  ActionPlanEvent.Recommended.class,
+                  CaseMigrationEvent.GoesByVersion.class,
+                  FileEvent.FileAttached.class,
+                  ProgressEvent.NoticeSent.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(DECEMBER, CalendarEvent.DaysAnswered.class, CorrectionEvent.RecordAnswered.class)
+              .fallingBackTo(ScrutinyEvent.ChallengeAnswered.class),
+          addedIn(
+                  HOLDS,
+                  RetentionEvent.HoldLifted.class,
+                  RetentionEvent.HoldPlaced.class,
+                  RetentionEvent.RetentionEnded.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(DECEMBER_26, ActionPlanEvent.ActionReported.Progress.COMMITTED)
+              .fallingBackTo(ActionPlanEvent.ActionReported.Progress.UNDER_WAY),
+          addedIn(
+                  DECEMBER_26,
                   HistoryEvent.HistoryImported.class,
-                  new Fallback(DECEMBER_26, DutyEvent.DutyDone.class)),
-              Map.entry(
-                  HistoryEvent.HistoryRemoved.class,
-                  new Fallback(DECEMBER_26, DutyEvent.DutyDone.class)),
-              Map.entry(PersonEvent.HowToReach.class, fallbackTo(PersonEvent.PersonNamed.class)),
-              Map.entry(CalendarEvent.DaysClosed.class, fallbackTo(DutyEvent.DutyDone.class)),
-              Map.entry(
-                  CalendarEvent.DaysOpened.class, fallbackTo(CorrectionEvent.Corrected.class)),
-              Map.entry(
-                  CalendarEvent.DaysAnswered.class,
-                  fallbackTo(ScrutinyEvent.ChallengeAnswered.class))));
+                  HistoryEvent.HistoryRemoved.class)
+              .fallingBackTo(DutyEvent.DutyDone.class),
+          addedIn(DECEMBER_26, EntryFlag.Kind.GAP).fallingBackTo(EntryFlag.Kind.NOTE),
+          addedIn(DECEMBER_26, FieldKind.DOCUMENT).fallingBackTo(FieldKind.NUMBER),
+          addedIn(
+                  DECEMBER_26,
+                  FieldKind.CASES,
+                  FieldKind.MONEY,
+                  FieldKind.PERSON,
+                  FieldKind.WEB_ADDRESS)
+              .fallingBackTo(FieldKind.TEXT),
+          addedIn(
+                  DECEMBER_26,
+                  BusinessEvent.ItemActionsAgreed.class,
+                  BusinessEvent.ItemChanged.class,
+                  BusinessEvent.ItemClosed.class,
+                  BusinessEvent.ItemRaised.class,
+                  BusinessEvent.MeetingPublished.class,
+                  BusinessEvent.MotionPut.class,
+                  BusinessEvent.PaperAttached.class,
+                  BusinessEvent.QuestionAnswered.class,
+                  BusinessEvent.QuestionReceived.class,
+                  BusinessEvent.StreamLinked.class)
+              .fallingBackTo(MeetingEvent.MeetingCalled.class),
+          addedIn(
+                  DECEMBER_26,
+                  InvitationEvent.AccountChangeStarted.class,
+                  InvitationEvent.AccountChanged.class,
+                  InvitationEvent.AccountConfirmationRequested.class,
+                  InvitationEvent.AccountConfirmed.class,
+                  InvitationEvent.AccountDeclined.class,
+                  OrganisationEvent.OrganisationRecorded.class)
+              .fallingBackTo(PersonEvent.PersonNamed.class),
+          addedIn(DECEMBER_26, ReadKind.SEARCH).fallingBackTo(ReadKind.CASE),
+          addedIn(DECEMBER_26, ReadKind.SUBJECT_ACCESS).fallingBackTo(ReadKind.EXPORT),
+          addedIn(
+                  DECEMBER_26,
+                  ActionPlanEvent.ImpactCheckBooked.class,
+                  ActionPlanEvent.ImpactChecked.class,
+                  ActionPlanEvent.MeasureSet.class,
+                  ActionPlanEvent.RecommendationAnswered.class,
+                  AuditEvent.AuditConcernRaised.class,
+                  AuditEvent.AuditConcernUpdated.class,
+                  AuditEvent.AuditFormSent.class,
+                  AuditEvent.AuditModerated.class,
+                  AuditEvent.AuditQuestionsSet.class,
+                  AuditEvent.AuditSubjectRecorded.class,
+                  AuditEvent.AuditSubjectRemoved.class,
+                  CommentEvent.CommentAnswered.class,
+                  CommentEvent.DraftCirculated.class,
+                  CommentEvent.DraftCommented.class,
+                  CommissionEvent.CandidateRecorded.class,
+                  CommissionEvent.CostRecorded.class,
+                  CommissionEvent.ReviewerAppointed.class,
+                  CommissionEvent.ReviewerAsked.class,
+                  CommissionEvent.ReviewerRemoved.class,
+                  CommissionEvent.ReviewerReplied.class,
+                  ContactEvent.ContactDetailsRecorded.class,
+                  ContactEvent.ContactMade.class,
+                  ContactEvent.ContactNoted.class,
+                  ContactEvent.FamilyContactNamed.class,
+                  ContactEvent.PromiseClosed.class,
+                  ContactEvent.PromiseMade.class,
+                  FamilyEvent.FamilyMemberChanged.class,
+                  FamilyEvent.RelativeAdded.class,
+                  FamilyEvent.RelativeRemoved.class,
+                  LearningEvent.AttendeeNamed.class,
+                  LearningEvent.BulletinSent.class,
+                  LearningEvent.CourseFindingsLinked.class,
+                  LearningEvent.FindingClassified.class,
+                  LearningEvent.FindingRecorded.class,
+                  LearningEvent.LearningMeetingArranged.class,
+                  LearningEvent.LearningMeetingCancelled.class,
+                  LearningEvent.LearningMeetingHeld.class,
+                  LearningEvent.LearningShared.class,
+                  LearningEvent.ParticipantAdded.class,
+                  LearningEvent.RecommendationClassified.class,
+                  LearningEvent.SurveySent.class,
+                  NoteEvent.CaseNoteAdded.class,
+                  PublicationEvent.ReleaseConfirmed.class,
+                  PublicationEvent.ReleaseKept.class,
+                  PublicationEvent.ReleasePrepared.class,
+                  PublicationEvent.ReleasePublished.class,
+                  PublicationEvent.ReleaseReturned.class,
+                  PublicationEvent.ReleaseSubmitted.class,
+                  PublicationEvent.ReleaseWithdrawn.class,
+                  ReportEvent.ReportFiguresFrozen.class,
+                  ReportEvent.ReportReturned.class,
+                  ReportEvent.ReportSectionRequested.class,
+                  ReportEvent.ReportSectionSaved.class,
+                  ReportEvent.ReportSignedOff.class,
+                  ReportEvent.ReportSubmitted.class,
+                  ScrutinyAuditEvent.BlindAuditBegan.class,
+                  ScrutinyAuditEvent.DiaryEntryAdded.class,
+                  ScrutinyAuditEvent.DiaryEntryRemoved.class,
+                  ScrutinyAuditEvent.OwnDecisionRecorded.class,
+                  ScrutinyAuditEvent.ScrutinyReportDrafted.class,
+                  ScrutinyAuditEvent.ScrutinyReportSubmitted.class,
+                  ScrutinyAuditEvent.ScrutinySampleTaken.class,
+                  ScrutinyAuditEvent.WorksheetFiled.class,
+                  ScrutinyAuditEvent.WorksheetSaved.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(
+                  DECEMBER_30,
+                  PersonEvent.SessionsEnded.class,
+                  PrivacyEvent.PrivacyNoticeSaved.class,
+                  PublicReferralEvent.PublicReferralHandled.class,
+                  PublicReferralEvent.ReferralFormSwitched.class)
+              .fallingBackTo(DutyEvent.DutyDone.class),
+          addedIn(DECEMBER_30, EntryFlag.Kind.OUTSIDE, EntryFlag.Kind.UNDATED)
+              .fallingBackTo(EntryFlag.Kind.NOTE),
+          addedIn(DECEMBER_30, BusinessEvent.MeetingSubmitted.class)
+              .fallingBackTo(MeetingEvent.MeetingCalled.class),
+          addedIn(DECEMBER_30, ReportEvent.ReportRedirected.class)
+              .fallingBackTo(ReportEvent.ReportSubmitted.class),
+          addedIn(
+                  DECEMBER_30,
+                  AccessEvent.InviteeJoined.class,
+                  CaseLinkEvent.CaseLinked.class,
+                  CaseLinkEvent.CaseUnlinked.class,
+                  DisclosureEvent.MatchesConfirmed.class,
+                  FamilyEvent.SubjectRecorded.class,
+                  FamilyEvent.SubjectWithdrawn.class,
+                  ProgressEvent.PackSent.class,
+                  ReturnEvent.ColleagueProposed.class,
+                  ReturnEvent.MoreTimeAsked.class,
+                  ReturnEvent.ReturnClosed.class,
+                  ReturnEvent.ReturnProposalAnswered.class,
+                  ReturnEvent.ReturnRestricted.class,
+                  ReturnEvent.ReturnUploaded.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(DECEMBER_31, Copy.Fate.KEPT).fallingBackTo(Copy.Fate.ON_HOLD),
+          addedIn(DECEMBER_31, DecisionEvent.Agreed.Act.DECIDE)
+              .fallingBackTo(DecisionEvent.Agreed.Act.SETTLE),
+          addedIn(
+                  DECEMBER_31,
+                  PublicReferralEvent.PublicReferralRedacted.class,
+                  PublicReferralEvent.ReferralConflictRecorded.class)
+              .fallingBackTo(DutyEvent.DutyDone.class),
+          addedIn(DECEMBER_31, IdentifierKind.RESTRICTED).fallingBackTo(IdentifierKind.REFERENCE),
+          addedIn(
+                  DECEMBER_31,
+                  FurtherReferralEvent.FactsReferred.class,
+                  FurtherReferralEvent.PersonReferred.class,
+                  FurtherReferralEvent.ReferralAdded.class)
+              .fallingBackTo(NoteEvent.CaseNoteAdded.class),
+          addedIn(DECEMBER_31, ReportEvent.ReportTextChecked.class)
+              .fallingBackTo(ReportEvent.ReportSectionSaved.class),
+          addedIn(
+                  DECEMBER_31,
+                  DelayEvent.DelayEnded.class,
+                  DelayEvent.DelayReviewed.class,
+                  DelayEvent.DelayStarted.class,
+                  ProtectionEvent.ProtectionsRecorded.class,
+                  ReviewEvent.CasePassedOn.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(JANUARY_2, ReviewEvent.ReviewSetAside.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class));
 
   /** The version that introduced a code, and the code sent to older clients instead. */
   public record Fallback(LocalDate since, Object before) {}
 
-  private static Fallback fallbackTo(Object before) {
-    return new Fallback(DECEMBER, before);
+  private record Added(LocalDate version, List<Object> codes) {
+    ApiVersionFallbacks fallingBackTo(Object before) {
+      Fallback fallback = new Fallback(version, before);
+      return new ApiVersionFallbacks(
+          codes.stream().collect(Collectors.toMap(code -> code, code -> fallback)));
+    }
+  }
+
+  private static Added addedIn(LocalDate version, Object... codes) {
+    return new Added(version, List.of(codes));
+  }
+
+  /** Joins the groups, and fails if a code is in two of them. */
+  private static ApiVersionFallbacks of(ApiVersionFallbacks... groups) {
+    return new ApiVersionFallbacks(
+        Stream.of(groups)
+            .flatMap(group -> group.all().entrySet().stream())
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 
   public ApiVersionFallbacks {
